@@ -21,7 +21,6 @@ import dev.dedalus.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -63,19 +62,6 @@ class BankBenchmark {
     assertTrue(sixteen.credits() >= 2.5 * four.credits());
     // A message waits for the previous delivery, and is then collected, executed and acknowledged.
     assertTrue(Math.max(four.backlog(), sixteen.backlog()) <= 4, "the outboxes grow");
-  }
-
-  @Test
-  void flowControlCostsAtMostATenthOfTheCredits() throws Exception {
-    String sample = Payments.funded(Files.readString(Path.of("../crds/samples/bank.yaml")));
-    String without = sample.replace("  program:\n", "  program:\n    libraryRevision: 5\n");
-    List<Double> ratios = new ArrayList<>();
-    for (int round = 0; round < 3; round++) {
-      double before = measure(without, 4).credits();
-      ratios.add(measure(sample, 4).credits() / before);
-    }
-    System.err.println("revision 6 executes these shares of the credits of revision 5: " + ratios);
-    assertTrue(ratios.stream().sorted().toList().get(1) >= 0.9);
   }
 
   private Rates measure(String text, int pods) throws Exception {

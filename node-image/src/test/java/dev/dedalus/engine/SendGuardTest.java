@@ -9,9 +9,7 @@ import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.StepSettings;
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -55,15 +53,13 @@ class SendGuardTest {
       """
           .formatted(BODY);
   private static final int ELECTION_ROUNDS = 10;
-  private static final Placement REVISION_5 = placement(new LibraryRevision(5));
+
+  /** The stored plan of {@link #PROGRAM}. */
+  private static final Placement REVISION_5 = TwinNode.stored("send-guard-5");
 
   private final TwinNode server = new TwinNode(REVISION_5, StepSettings.STANDARD);
   private long messagesMax;
   private long millis = 1_000;
-
-  private static Placement placement(LibraryRevision revision) {
-    return TwinNode.placement(PROGRAM, new LibraryFiles(revision));
-  }
 
   @BeforeEach
   void elect() {
@@ -114,7 +110,7 @@ class SendGuardTest {
 
   @Test
   void flowControlNeedsNoGuard() {
-    Placement latest = placement(LibraryRevision.LATEST);
+    Placement latest = TwinNode.placement(PROGRAM);
     assertFalse(
         StepRules.of(latest, latest.nodes().getFirst(), StepSettings.STANDARD)
             .containment()

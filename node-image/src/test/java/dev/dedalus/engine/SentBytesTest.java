@@ -10,9 +10,7 @@ import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepLimits;
 import dev.dedalus.evaluate.StepSettings;
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -50,10 +48,10 @@ class SentBytesTest {
   private long millis = 1_000;
 
   @ParameterizedTest
-  @ValueSource(ints = {5, 6})
-  void aFanOutOfALargeValueFailsAlone(int revision) {
+  @ValueSource(booleans = {true, false})
+  void aFanOutOfALargeValueFailsAlone(boolean isOfRevision5) {
     Placement placement =
-        TwinNode.placement(PROGRAM, new LibraryFiles(new LibraryRevision(revision)));
+        isOfRevision5 ? TwinNode.stored("sent-bytes-5") : TwinNode.placement(PROGRAM);
     CompiledNode server =
         new TwinNode(placement, StepSettings.STANDARD.withLimits(LIMITS)).compiled();
     for (int round = 0; round < ELECTION_ROUNDS; round++) {

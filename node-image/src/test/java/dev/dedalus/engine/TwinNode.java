@@ -3,6 +3,7 @@ package dev.dedalus.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.SendGuard;
@@ -21,6 +22,9 @@ import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,15 +60,23 @@ final class TwinNode {
   }
 
   static Placement placement(String program) {
-    return placement(program, new LibraryFiles());
-  }
-
-  static Placement placement(String program, LibraryFiles library) {
     var parsed = Parser.parse("twin.ded", program);
     var checked =
         Checker.check(
-            parsed.program().orElseThrow(() -> new AssertionError(parsed)), Map.of(), library);
+            parsed.program().orElseThrow(() -> new AssertionError(parsed)),
+            Map.of(),
+            new LibraryFiles());
     return Placement.asWritten(checked.program().orElseThrow(() -> new AssertionError(checked)));
+  }
+
+  /** Returns the placement of a plan that version 0.6.0 wrote with {@code dedalus plan --base}. */
+  static Placement stored(String name) {
+    try {
+      return PlanFile.read(Path.of("src/test/resources/dev/dedalus/engine/stored", name + ".json"))
+          .placement();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns a request whose columns are values, integers, booleans and strings. */

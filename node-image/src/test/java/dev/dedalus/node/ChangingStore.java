@@ -2,16 +2,19 @@ package dev.dedalus.node;
 
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.history.Operation;
 import dev.dedalus.history.Service;
 import dev.dedalus.history.ShardedService;
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Value;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,19 +37,26 @@ record ChangingStore(ShardedService store, boolean splits) implements Service {
           ShardedService.KV, "(written\\(k, s, )v(, true\\) +:\\+ creates\\(s, _, _, k, )v",
           ShardedService.RAFT, "(data\\(k, s, )v(\\) +:\\+ writes\\(k, s, )v");
 
-  /** Returns a version of the program, on a revision of the library. */
-  CheckedProgram version(int version, LibraryRevision revision) {
-    String text = ProgramLibrary.text(program(), revision).orElseThrow();
+  /** Returns a version of the program, with the latest library or that of revision 3. */
+  CheckedProgram version(int version, boolean isOfRevision3) {
+    String text = isOfRevision3 ? storedText() : ProgramLibrary.text(program()).orElseThrow();
     String changed =
         text.replaceFirst(
             Objects.requireNonNull(WRITES.get(store)), "$1\"rules " + version + "\"$2_");
     assertNotEquals(text, changed);
     return Checker.check(
-            Parser.parse(program(), changed).program().orElseThrow(),
-            Map.of(),
-            new LibraryFiles(revision))
+            Parser.parse(program(), changed).program().orElseThrow(), Map.of(), new LibraryFiles())
         .program()
         .orElseThrow();
+  }
+
+  private String storedText() {
+    Path plans = Path.of("../optimizer/src/test/resources/dev/dedalus/stored/plans");
+    try {
+      return PlanFile.read(plans.resolve(program() + "-3.json")).programText();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

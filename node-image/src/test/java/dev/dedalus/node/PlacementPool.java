@@ -2,7 +2,6 @@ package dev.dedalus.node;
 
 import dev.dedalus.history.Service;
 import dev.dedalus.history.ShardedService;
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RandomPlacements;
@@ -100,9 +99,7 @@ final class PlacementPool {
     int released = choice.nextInt(3);
     List<Placement> versions = new ArrayList<>();
     for (int version = 0; version < 4; version++) {
-      CheckedProgram program =
-          store.version(
-              version, version < released ? new LibraryRevision(3) : LibraryRevision.LATEST);
+      CheckedProgram program = store.version(version, version < released);
       int shards = store.splits() ? Math.min(4, 1 << version) : 1;
       versions.add(new PlacementPool(program, Optional.empty()).sharded(shards, choice));
     }

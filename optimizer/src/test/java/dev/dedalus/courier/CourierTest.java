@@ -4,17 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.library.LibraryRevision;
-import dev.dedalus.library.LibraryVariant;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RouterProtocol;
-import dev.dedalus.testing.Tested;
+import dev.dedalus.stored.StoredPlans;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,12 +21,7 @@ class CourierTest {
   private static final int SHARDS = 16;
   private static final int MEBIBYTE = 1 << 20;
 
-  private static final CheckedProgram PROGRAM =
-      LibraryVariant.onRevision(
-              Tested.resource("/dev/dedalus/replicated/relay.ded"),
-              Map.of(),
-              new LibraryRevision(5))
-          .program();
+  private static final CheckedProgram PROGRAM = StoredPlans.program("relay-5");
 
   private final List<Fact> sent = new ArrayList<>();
   private long now;

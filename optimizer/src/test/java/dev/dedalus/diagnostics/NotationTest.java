@@ -132,10 +132,10 @@ class NotationTest {
         errors("program p; component c { table t(a: int) check a > 0; }")
             .contains("`check` needs a service"));
     assertTrue(
-        Checker.check(parse(text), Map.of(), new LibraryFiles(new LibraryRevision(4)))
+        Checker.check(parse(text), Map.of(), new LibraryFiles(LibraryRevision.FIRST))
             .diagnostics()
             .toString()
-            .contains("needs revision 5"));
+            .contains("which library revision 1 lacks"));
   }
 
   @ParameterizedTest

@@ -10,6 +10,7 @@ import dev.dedalus.plan.ProgramText;
 import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.stored.StoredPlans;
 import dev.dedalus.value.Sha256;
 import java.util.List;
 import java.util.Map;
@@ -70,10 +71,16 @@ class LibraryRevisionsTest {
   /** Without this, the planner could not partition the rules that count votes. */
   @ParameterizedTest
   @CsvSource({"kv, paxos::settled", "benchmark/paxos, settled"})
-  void settledMayRepeatInEveryRevision(String name, String channel) {
+  void settledMayRepeatInTheFirstAndTheLatestRevision(String name, String channel) {
     for (LibraryRevision revision : List.of(LibraryRevision.FIRST, LibraryRevision.LATEST)) {
       assertEquals(Set.of(channel), program(name, revision, revision).repeating());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kv-2", "kv-3"})
+  void settledMayRepeatInAStoredPlan(String plan) {
+    assertEquals(Set.of("paxos::settled"), StoredPlans.program(plan).repeating());
   }
 
   /** A released program with the latest files is what a user's own program on lib/paxos is. */

@@ -6,7 +6,6 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.IncludedText;
@@ -41,7 +40,7 @@ public final class LibraryVariant {
       String text,
       Map<String, Integer> parameters,
       Map<String, Map<String, String>> changes,
-      LibraryRevision revision) {}
+      LibrarySources revision) {}
 
   private LibraryVariant() {}
 
@@ -69,13 +68,8 @@ public final class LibraryVariant {
   }
 
   /** The same in any revision, with these parameters. */
-  static Placement small(
-      String library, Map<String, Integer> parameters, LibraryRevision revision) {
-    return check(
-        ProgramLibrary.text(library, revision).orElseThrow(),
-        parameters,
-        Map.of(MACHINE, SMALL_LIMITS),
-        revision);
+  static Placement small(String library, Map<String, Integer> parameters, LibrarySources revision) {
+    return check(revision.text(library), parameters, Map.of(MACHINE, SMALL_LIMITS), revision);
   }
 
   /** Any program, with these parameters. */
@@ -114,7 +108,7 @@ public final class LibraryVariant {
   /** Any program, with changes to the files of the library, by their names. */
   static Placement check(
       String text, Map<String, Integer> parameters, Map<String, Map<String, String>> changes) {
-    return check(text, parameters, changes, LibraryRevision.LATEST);
+    return check(text, parameters, changes, LibrarySources.LATEST);
   }
 
   /** The same on the files of any revision. */
@@ -122,24 +116,21 @@ public final class LibraryVariant {
       String text,
       Map<String, Integer> parameters,
       Map<String, Map<String, String>> changes,
-      LibraryRevision revision) {
+      LibrarySources revision) {
     IncludedTexts files =
-        (from, path) ->
-            changes.containsKey(path)
-                ? new IncludedTexts.Present(
-                    new IncludedText(
-                        path,
-                        replace(
-                            ProgramLibrary.file(path, revision).orElseThrow(), changes.get(path))))
-                : new LibraryFiles(revision).find(from, path);
+        (_, path) ->
+            new IncludedTexts.Present(
+                new IncludedText(
+                    changes.containsKey(path) ? path : "library:" + path,
+                    replace(revision.file(path), changes.getOrDefault(path, Map.of()))));
     return CHECKED.computeIfAbsent(
         new Variant(text, parameters, changes, revision), _ -> check(text, parameters, files));
   }
 
   /** Any program, on the unchanged files of a revision. */
   public static Placement onRevision(
-      String text, Map<String, Integer> parameters, LibraryRevision revision) {
-    return check(text, parameters, new LibraryFiles(revision));
+      String text, Map<String, Integer> parameters, LibrarySources revision) {
+    return check(text, parameters, Map.of(), revision);
   }
 
   private static Placement check(

@@ -30,20 +30,20 @@ class PaxosOverloadTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void anEmptyReplicaBecomesReadyWhileClientsWrite(int f) {
-    Run run = new Run(LibraryRevision.LATEST, f);
+    Run run = new Run(LibrarySources.LATEST, f);
     assertTrue(run.catchesUp());
     assertTrue(run.answered > run.turns / 3);
     run.store.assertAgreement("replica", "data");
   }
 
   @Test
-  void anEmptyReplicaOfRevision4NeverBecomesReady() {
-    assertFalse(new Run(new LibraryRevision(4), 1).catchesUp());
+  void anEmptyReplicaOfRevision3NeverBecomesReady() {
+    assertFalse(new Run(LibrarySources.REVISION_3, 1).catchesUp());
   }
 
   @Test
   void aReplicaThatCrashesInATransferStopsDelayingTheWriters() {
-    Run run = new Run(LibraryRevision.LATEST, 1);
+    Run run = new Run(LibrarySources.LATEST, 1);
     while (run.waiting.isEmpty() || run.store.retained(replica(0), "paxos::curbed").isEmpty()) {
       run.turn();
       assertTrue(run.turns < TURNS_MAX);
@@ -79,7 +79,7 @@ class PaxosOverloadTest {
     int turns;
     int answered;
 
-    Run(LibraryRevision revision, int f) {
+    Run(LibrarySources revision, int f) {
       store = start(LibraryVariant.small("kv", Map.of("f", f, "retention", 64), revision));
       turn();
       turn();

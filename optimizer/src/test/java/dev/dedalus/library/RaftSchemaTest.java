@@ -6,21 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.stored.StoredPlans;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The relations that Java code looks for exist in the programs of every revision. */
+/** The relations that Java code looks for exist in new programs and in stored plans. */
 @Tag("tier-2")
 class RaftSchemaTest {
   static Stream<LibraryRevision> revisions() {
-    return Stream.of(LibraryRevision.LATEST);
+    return IntStream.rangeClosed(4, LibraryRevision.LATEST.number()).mapToObj(LibraryRevision::new);
   }
 
   @ParameterizedTest
@@ -60,7 +62,14 @@ class RaftSchemaTest {
   }
 
   private static List<Relation> relations(LibraryRevision revision) {
-    return RaftPrograms.all().stream().flatMap(RaftSchemaTest::relations).toList();
+    Stream<CheckedProgram> programs =
+        switch (revision.number()) {
+          case 4 -> Stream.of("store-4").map(StoredPlans::program);
+          case 5 -> Stream.of("store-5", "relay-5").map(StoredPlans::program);
+          case 6 -> Stream.of("store-6", "relay-6").map(StoredPlans::program);
+          default -> RaftPrograms.all().stream();
+        };
+    return programs.flatMap(RaftSchemaTest::relations).toList();
   }
 
   private static Stream<Relation> relations(CheckedProgram program) {

@@ -34,31 +34,18 @@ public final class RaftVariant {
   @SafeVarargs
   public static Placement placement(
       String text, Map<String, Integer> parameters, Map<String, String>... changes) {
-    return placement(LibraryRevision.LATEST, text, parameters, changes);
-  }
-
-  /** The same on the files of any revision. */
-  @SafeVarargs
-  static Placement placement(
-      LibraryRevision revision,
-      String text,
-      Map<String, Integer> parameters,
-      Map<String, String>... changes) {
     Map<String, Map<String, String>> byFile = new TreeMap<>();
     for (Map<String, String> some : changes) {
       some.forEach((before, after) ->
-          byFile
-              .computeIfAbsent(fileWith(before, revision), _ -> new TreeMap<>())
-              .put(before, after));
+          byFile.computeIfAbsent(fileWith(before), _ -> new TreeMap<>()).put(before, after));
     }
-    return LibraryVariant.check(text, parameters, byFile, revision);
+    return LibraryVariant.check(text, parameters, byFile);
   }
 
-  private static String fileWith(String piece, LibraryRevision revision) {
+  private static String fileWith(String piece) {
     return ProgramLibrary.files().stream()
         .filter(file ->
-            file.startsWith("lib/raft/")
-                && ProgramLibrary.file(file, revision).orElse("").contains(piece))
+            file.startsWith("lib/raft/") && ProgramLibrary.file(file).orElseThrow().contains(piece))
         .reduce((one, other) -> {
           throw new AssertionError(one + " and " + other + " both have " + piece);
         })

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.stored.StoredPlans;
 import dev.dedalus.syntax.Parser;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -32,12 +32,10 @@ class CourierKeyTest {
       }
       """;
 
-  private static String plan(String text, LibraryRevision revision) {
+  private static String plan(String text) {
     CheckedProgram program =
         Checker.check(
-                Parser.parse("p.ded", text).program().orElseThrow(),
-                Map.of(),
-                new LibraryFiles(revision))
+                Parser.parse("p.ded", text).program().orElseThrow(), Map.of(), new LibraryFiles())
             .program()
             .orElseThrow();
     return PlanJson.write(Planner.base(program, Workload.equalShares(program), Goals.NONE));
@@ -45,16 +43,17 @@ class CourierKeyTest {
 
   @Test
   void aPlanWithFlowControlHasTheKeyAndNeedsIt() throws PlanFormatException {
-    String json = plan(TIMERS, LibraryRevision.LATEST);
+    String json = plan(TIMERS);
     assertTrue(json.contains(KEY));
     assertEquals(json, PlanJson.write(PlanJson.read(json)));
     assertThrows(PlanFormatException.class, () -> PlanJson.read(json.replace(KEY, "")));
   }
 
   @Test
-  void otherPlansLackTheKey() {
-    assertFalse(plan(TIMERS, new LibraryRevision(5)).contains("\"courier\":"));
+  void otherPlansLackTheKey() throws PlanFormatException {
+    String stored = PlanJson.write(PlanJson.read(StoredPlans.json("relay-5")));
+    assertFalse(stored.contains("\"courier\":"));
     String withoutTimers = TIMERS.replace(" fires at due", "").replace("fired alarms", "remind");
-    assertFalse(plan(withoutTimers, LibraryRevision.LATEST).contains("\"courier\":"));
+    assertFalse(plan(withoutTimers).contains("\"courier\":"));
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.LibrarySources;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
@@ -13,6 +14,7 @@ import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.check.CheckResult;
+import dev.dedalus.stored.StoredPlans;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.value.Row;
@@ -20,6 +22,7 @@ import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,12 +48,12 @@ class LogDeclarationsTest {
   private static final String ROLES =
       "log position done; log start oldest; log transfer loading; log state total;";
 
-  private static CheckResult check(String text, Map<String, Value> parameters, int revision) {
-    return Programs.checkOnce(text, parameters, new LibraryRevision(revision));
+  private static CheckResult check(String text, Map<String, Value> parameters) {
+    return Programs.checkOnce(text, parameters, LibraryRevision.LATEST);
   }
 
   private static CheckedProgram program(String text, Map<String, Value> parameters) {
-    CheckResult result = check(text, parameters, LibraryRevision.LATEST.number());
+    CheckResult result = check(text, parameters);
     return result.program().orElseThrow(() -> new AssertionError(result.diagnostics()));
   }
 
@@ -58,12 +61,9 @@ class LogDeclarationsTest {
     return program(OWN.replace("ROLES", roles), Map.of(parameter, Value.of(value)));
   }
 
-  private static String text(String name, int revision) {
-    return ProgramLibrary.text(name, new LibraryRevision(revision)).orElseThrow();
-  }
-
-  private static CheckedProgram library(String name, int revision) {
-    return check(text(name, revision), Map.of(), revision).program().orElseThrow();
+  private static CheckedProgram firstKv() {
+    String text = ProgramLibrary.text("kv", LibraryRevision.FIRST).orElseThrow();
+    return Programs.checkOnce(text, Map.of(), LibraryRevision.FIRST).program().orElseThrow();
   }
 
   @Test
@@ -84,9 +84,9 @@ class LogDeclarationsTest {
   @ParameterizedTest
   @CsvSource({"kv, 2", "kv, 3", "lock, 3", "log, 3", "sharded-lock, 3"})
   void aReleasedRevisionHasTheLogThatTheLatestDeclares(String name, int revision) {
-    List<ReplicatedLog> declared = ReplicatedLog.of(library(name, 4));
+    List<ReplicatedLog> declared = ReplicatedLog.of(Programs.library(name));
     assertEquals(1, declared.size());
-    assertEquals(declared, ReplicatedLog.of(library(name, revision)));
+    assertEquals(declared, ReplicatedLog.of(StoredPlans.program(name + "-" + revision)));
   }
 
   @Test
@@ -100,7 +100,7 @@ class LogDeclarationsTest {
                 List.of("installing"),
                 List.of(new ReplicatedLog.Start("server", "base", true)),
                 List.of("data"))),
-        ReplicatedLog.of(library("raft", 3)));
+        ReplicatedLog.of(StoredPlans.program("raft-3")));
   }
 
   @Test
@@ -109,13 +109,13 @@ class LogDeclarationsTest {
         List.of(
             new ReplicatedLog.Start("acceptor", "paxos::base", true),
             new ReplicatedLog.Start("replica", "paxos::log", false)),
-        ReplicatedLog.of(library("kv", 1)).getFirst().starts());
+        ReplicatedLog.of(firstKv()).getFirst().starts());
   }
 
   @Test
   void aRenamedCopyOfTheLibraryKeepsItsLog() {
     String renamed =
-        ProgramText.of(library("kv", 4))
+        ProgramText.of(Programs.library("kv"))
             .replace("paxos::", "mine::my_")
             .replaceAll("\\bacceptor\\b", "voter");
     ReplicatedLog log = ReplicatedLog.of(program(renamed, Map.of())).getFirst();
@@ -139,28 +139,36 @@ class LogDeclarationsTest {
           """)
   void anInvalidDeclarationIsAnError(String roles, String message) {
     assertEquals(
-        List.of(message), messages(OWN.replace("ROLES", roles), 4, DiagnosticCode.TABLE_ROLE));
+        List.of(message), messages(OWN.replace("ROLES", roles), DiagnosticCode.TABLE_ROLE));
   }
 
-  private static List<String> messages(String text, int revision, DiagnosticCode code) {
-    return check(text, Map.of(), revision).diagnostics().stream()
+  private static List<String> messages(String text, DiagnosticCode code) {
+    return check(text, Map.of()).diagnostics().stream()
         .filter(found -> found.code() == code)
         .map(Diagnostic::message)
         .toList();
   }
 
   @ParameterizedTest
-  @CsvSource({"promised, 3", "accepted, 3", "promised, 4", "accepted, 4", "base, 4"})
+  @CsvSource({
+    "promised, REVISION_3",
+    "accepted, REVISION_3",
+    "promised, LATEST",
+    "accepted, LATEST",
+    "base, LATEST"
+  })
   void aKeepsListWithoutConsensusStateIsAWarningAndNoMessageSuggestsDiscard(
-      String table, int revision) {
-    String complete = text("kv", 3);
-    String partial = complete.replace("paxos::" + table + ",", "");
-    assertEquals(List.of(), messages(complete, revision, DiagnosticCode.NOT_KEPT));
-    String warning = messages(partial, revision, DiagnosticCode.NOT_KEPT).getFirst();
+      String table, LibrarySources library) {
+    String complete =
+        library == LibrarySources.LATEST
+            ? LibrarySources.REVISION_3.text("kv")
+            : ProgramText.of(StoredPlans.program("kv-3"));
+    String partial = complete.replaceFirst("(keeps [^{]*)paxos::" + table + ",", "$1");
+    assertEquals(List.of(), messages(complete, DiagnosticCode.NOT_KEPT));
+    String warning = messages(partial, DiagnosticCode.NOT_KEPT).getFirst();
     assertTrue(warning.startsWith("`acceptor` does not keep `paxos::" + table + "`, "), warning);
 
-    SchemaChange change =
-        SchemaChange.between(schema(complete, revision), schema(partial, revision));
+    SchemaChange change = SchemaChange.between(schema(complete), schema(partial));
     String refusal = change.refusal(List.of()).orElseThrow();
     assertTrue(
         refusal.contains("acceptor.paxos::" + table) && !refusal.contains("discard"), refusal);
@@ -168,9 +176,8 @@ class LogDeclarationsTest {
     assertEquals(Optional.empty(), change.refusal(List.of("acceptor.paxos::" + table)));
   }
 
-  private static DurableSchema schema(String text, int revision) {
-    return DurableSchema.of(
-        Placement.asWritten(check(text, Map.of(), revision).program().orElseThrow()));
+  private static DurableSchema schema(String text) {
+    return DurableSchema.of(Placement.asWritten(check(text, Map.of()).program().orElseThrow()));
   }
 
   @Test
@@ -187,9 +194,9 @@ class LogDeclarationsTest {
       assertEquals(logs, change.logs());
       assertEquals(Optional.empty(), change.warning());
     }
-    CheckedProgram kv = library("kv", 4);
+    CheckedProgram kv = Programs.library("kv");
     assertEquals(List.of(), new RuleChange(program(ProgramText.of(kv), Map.of()), kv).logs());
-    assertEquals(Optional.empty(), new RuleChange(library("kv", 1), kv).warning());
+    assertEquals(Optional.empty(), new RuleChange(firstKv(), kv).warning());
   }
 
   @Test
@@ -208,9 +215,14 @@ class LogDeclarationsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 3, 4})
-  void onlyTombstonesAndExpiredLocksMayDiffer(int revision) {
-    CollectableRows kv = collectable(library("kv", revision));
+  @ValueSource(strings = {"2", "3", "latest"})
+  void onlyTombstonesAndExpiredLocksMayDiffer(String revision) {
+    Function<String, CheckedProgram> library =
+        name ->
+            revision.equals("latest")
+                ? Programs.library(name)
+                : StoredPlans.program(name + "-" + revision);
+    CollectableRows kv = collectable(library.apply("kv"));
     for (boolean present : List.of(true, false)) {
       assertEquals(
           !present,
@@ -219,7 +231,7 @@ class LogDeclarationsTest {
               Row.of(Value.of("k"), Value.of(1), Value.of(""), Value.of(present)),
               Map.of()));
     }
-    CollectableRows lock = collectable(library("lock", revision));
+    CollectableRows lock = collectable(library.apply("lock"));
     Map<String, Row> time = Map.of("time", Row.of(Value.of(10)));
     assertTrue(lock.isRegister("time"));
     assertTrue(lock.contains("locks", lock(0, 11), time));

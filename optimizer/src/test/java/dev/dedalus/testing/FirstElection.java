@@ -1,7 +1,7 @@
 package dev.dedalus.testing;
 
 import dev.dedalus.evaluate.sim.ManualScheduling;
-import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.LibrarySources;
 import dev.dedalus.library.LibraryVariant;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.library.RaftVariant;
@@ -43,16 +43,14 @@ final class FirstElection {
   }
 
   /** Runs {@code kv}, with f = 2 for one seed in four. */
-  static FirstElection ofPaxos(LibraryRevision revision) {
+  static FirstElection ofPaxos(LibrarySources revision) {
     TestSetup small = paxos(revision, 1);
     return new FirstElection(List.of(small, small, small, paxos(revision, 2)));
   }
 
   /** Returns the test of {@code kv}, which here also requires that all acceptors join. */
-  static TestSetup paxos(LibraryRevision revision, int f) {
-    String text =
-        LibraryVariant.replace(
-            ProgramLibrary.text("kv", revision).orElseThrow(), Map.of(TEST, TEST + ACCEPTORS_JOIN));
+  static TestSetup paxos(LibrarySources revision, int f) {
+    String text = LibraryVariant.replace(revision.text("kv"), Map.of(TEST, TEST + ACCEPTORS_JOIN));
     return setup(LibraryVariant.onRevision(text, Map.of("f", f), revision));
   }
 

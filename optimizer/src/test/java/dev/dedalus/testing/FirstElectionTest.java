@@ -3,7 +3,7 @@ package dev.dedalus.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.LibrarySources;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ class FirstElectionTest {
 
   @Test
   void paxosFinishes() {
-    search("Paxos", FirstElection.ofPaxos(LibraryRevision.LATEST));
+    search("Paxos", FirstElection.ofPaxos(LibrarySources.LATEST));
   }
 
   @Test
@@ -37,7 +37,7 @@ class FirstElectionTest {
 
   @Test
   void findsTheHangOfRevision3() {
-    assertFindsHang(FirstElection.ofPaxos(new LibraryRevision(3)));
+    assertFindsHang(FirstElection.ofPaxos(LibrarySources.REVISION_3));
   }
 
   @Test

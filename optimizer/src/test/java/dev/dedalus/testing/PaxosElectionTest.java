@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.sim.InFlight;
 import dev.dedalus.evaluate.sim.ManualScheduling;
-import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.LibrarySources;
 import dev.dedalus.testing.Action.NodeChange;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -27,7 +27,7 @@ class PaxosElectionTest {
   /** This is roughly 15 seconds of simulated time. */
   private static final int PROGRESS_STEPS_PER_PROCESS = 400;
 
-  private static final LibraryRevision RELEASED = new LibraryRevision(3);
+  private static final LibrarySources RELEASED = LibrarySources.REVISION_3;
   private static final List<Value> PUT =
       List.of(Value.of(2), Value.of(2), Value.of("a"), Value.of("x"));
   private static final int SETTLE_MILLIS = 4_000;
@@ -50,7 +50,7 @@ class PaxosElectionTest {
           new Scenario("restart below a high promise", Group::restartBelowPromise, "replies"));
 
   private final TestSetup released = FirstElection.paxos(RELEASED, 1);
-  private final TestSetup latest = FirstElection.paxos(LibraryRevision.LATEST, 1);
+  private final TestSetup latest = FirstElection.paxos(LibrarySources.LATEST, 1);
 
   @Test
   void finishWhereRevision3Hangs() {
@@ -62,7 +62,7 @@ class PaxosElectionTest {
   @Tag("slow-simulation")
   void finishWithMoreNodesAndShards(int f, int shards) {
     compare(
-        FirstElection.paxos(RELEASED, f), FirstElection.paxos(LibraryRevision.LATEST, f), shards);
+        FirstElection.paxos(RELEASED, f), FirstElection.paxos(LibrarySources.LATEST, f), shards);
   }
 
   /** Each ballot leaves a durable row on the empty acceptors. */

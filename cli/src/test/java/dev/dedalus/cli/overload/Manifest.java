@@ -1,18 +1,18 @@
 package dev.dedalus.cli.overload;
 
 import dev.dedalus.cli.process.PartitionedNetwork;
+import dev.dedalus.cli.process.StoredPlans;
 import dev.dedalus.library.ProgramLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * A service with one router, and without rewrites other than sharding.
  *
- * @param program the field {@code spec.program}
+ * @param program the field {@code spec.program}; empty if the name is that of a stored plan
  * @param proxied whether the links between the processes pass a {@link PartitionedNetwork}
  */
 record Manifest(String name, Map<String, Object> program, int shards, boolean proxied) {
@@ -24,14 +24,13 @@ record Manifest(String name, Map<String, Object> program, int shards, boolean pr
     return new Manifest(name, Map.of("inline", text), 1, false);
   }
 
-  Manifest withShards(int count) {
-    return new Manifest(name, program, count, proxied);
+  /** Returns one of the {@link StoredPlans}, which runs as it is. */
+  static Manifest stored(String plan) {
+    return new Manifest(plan, Map.of(), 1, false);
   }
 
-  Manifest withLibraryRevision(int revision) {
-    Map<String, Object> pinned = new TreeMap<>(program);
-    pinned.put("libraryRevision", revision);
-    return new Manifest(name, pinned, shards, proxied);
+  Manifest withShards(int count) {
+    return new Manifest(name, program, count, proxied);
   }
 
   Manifest withProxies() {
@@ -49,6 +48,9 @@ record Manifest(String name, Map<String, Object> program, int shards, boolean pr
    * Writes the planner's input to a directory, and returns the arguments of {@code dedalus plan}.
    */
   List<String> write(Path directory) throws IOException {
+    if (program.isEmpty()) {
+      return List.of(StoredPlans.file(name));
+    }
     Path manifest = directory.resolve("manifest.yaml");
     Files.writeString(
         manifest,

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -18,38 +16,15 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow-overload-cases")
 class Revision5OverloadIT {
-  private static final Path GOSSIP =
-      Path.of("src/test/resources/dev/dedalus/cli/process/gossip.ded");
   private static final int FIRST_USER = 5_000;
 
   /** Enough for the routers to have tried every route again, many times. */
   private static final int REFUSALS = 200;
 
-  private static final Manifest FAN_OUT =
-      Manifest.inline(
-          "fan",
-          """
-          // allow DED-0904: rows are kept
-          program fan;
-          request publish(by: string, posts: int in 1..1000) sharded by by -> done;
-          request count(by: string) sharded by by -> counted;
-          reply done(); reply counted(n: int);
-          channel post(by: string, n: int) sharded by by;
-          channel note(by: string, n: int) sharded by by;
-          service hub survives 1 {
-            table notes(by: string, n: int) key (by) sharded by by;
-            post{by, n} :~ publish{by, posts}, by == "test", n in 1..posts.
-            note{by, n} :~ post{by}, n in 1..20000.
-            notes{by, n: n + 1} :+ note{by}, notes{by, n else 0}.
-            done{} :~ publish{}.
-            counted{n} :~ count{by}, notes{by, n else 0}.
-          }
-          """);
-
   @Test
   void aLoopStallsAndReadsContinueAlsoAfterARestart() throws IOException {
     Deployment.test(
-        Manifest.inline("gossip", Files.readString(GOSSIP)).withLibraryRevision(5).withShards(4),
+        Manifest.stored("gossip-5-sharded"),
         service -> {
           List<Integer> users = IntStream.range(FIRST_USER, FIRST_USER + 20).boxed().toList();
           for (int user : users) {
@@ -67,11 +42,14 @@ class Revision5OverloadIT {
         });
   }
 
-  /** The posts are all in the log at once, and their notes would need several times the heap. */
+  /**
+   * Each post sends 20,000 notes. The posts are all in the log at once, and their notes would need
+   * several times the heap.
+   */
   @Test
   void entriesThatAreAlreadyInTheLogDoNotOvershoot() throws IOException {
     Deployment.test(
-        FAN_OUT.withLibraryRevision(5),
+        Manifest.stored("fan-5"),
         service -> {
           service.askUntilServed(Request.of("publish", "by", "test", "posts", 1_000).withNewKey());
           awaitStall(service);

@@ -25,12 +25,12 @@ class QuorumWriteDisksIT {
 
   @Test
   void itemsOfTheFirstRevisionSurviveTheUpdateAndTheLossOfEachDisk() throws Exception {
-    try (Running running = start(1)) {
+    try (Running running = start(StoredPlans.file("quorum-write-1"))) {
       for (int item = 0; item < ITEMS; item++) {
         put(running, item);
       }
     }
-    try (Running running = start(2)) {
+    try (Running running = start(manifest())) {
       assertFound(running, ITEMS);
       for (int replica = 0; replica < 3; replica++) {
         String node = "replica-" + replica + "-0";
@@ -43,18 +43,20 @@ class QuorumWriteDisksIT {
     }
   }
 
-  private Running start(int revision) throws IOException {
+  private String manifest() throws IOException {
     String manifest =
         """
         apiVersion: dedalus.dev/v1alpha1
         kind: DedalusProtocol
         metadata: {name: store}
         spec:
-          program: {library: quorum-write, libraryRevision: %d}
-        """
-            .formatted(revision);
-    Path file = Files.writeString(work.resolve("store.yaml"), manifest);
-    return Running.start(temporary, "--data", work.resolve("data").toString(), file.toString());
+          program: {library: quorum-write}
+        """;
+    return Files.writeString(work.resolve("store.yaml"), manifest).toString();
+  }
+
+  private Running start(String file) throws IOException {
+    return Running.start(temporary, "--data", work.resolve("data").toString(), file);
   }
 
   private void replaceDisk(Running running, String node) throws Exception {

@@ -28,7 +28,7 @@ class RuleChangeIT {
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path work = Path.of("");
 
-  private String counter(int revision, String parameters) throws IOException {
+  private String counter(String parameters) throws IOException {
     String manifest =
         """
         apiVersion: dedalus.dev/v1alpha1
@@ -38,11 +38,10 @@ class RuleChangeIT {
           parameters: {%s}
           goals: {maxPods: 5}
           program:
-            libraryRevision: %d
             inline: |
         %s\
         """
-            .formatted(parameters, revision, Files.readString(COUNTER).indent(6));
+            .formatted(parameters, Files.readString(COUNTER).indent(6));
     return Files.writeString(Files.createTempFile(work, "counter", ".yaml"), manifest).toString();
   }
 
@@ -65,12 +64,15 @@ class RuleChangeIT {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {3, 4})
-  void aLaggingReplicaAppliesAcknowledgedCommandsUnderTheOldRules(int revision) throws Exception {
+  @ValueSource(booleans = {true, false})
+  void aLaggingReplicaAppliesAcknowledgedCommandsUnderTheOldRules(boolean isOfRevision3)
+      throws Exception {
     String data = work + "/data";
     String backup = work + "/counter.backup";
     try (Running running =
-        Running.start(temporary, "--data", data, "--base", counter(revision, "step: 1"))) {
+        isOfRevision3
+            ? Running.start(temporary, "--data", data, StoredPlans.file("counter-3"))
+            : Running.start(temporary, "--data", data, "--base", counter("step: 1"))) {
       assertEquals(10, add(running, 10));
       CliProcess.signal("STOP", running.member("replica-1-0").path("process").asLong());
       for (int total = 11; total <= 60; total++) {
@@ -78,14 +80,13 @@ class RuleChangeIT {
       }
       assertEquals(0, InProcess.run(temporary, "backup", "counter", "-o", backup).status());
     }
-    String changed = counter(revision, "step: 2");
+    String changed = counter("step: 2");
     try (Running running = Running.start(temporary, "--data", data, "--base", changed)) {
       assertTrue(running.command().errors().contains("replica[1] is at log position"));
       assertFalse(Files.exists(Path.of(data, "aligning")));
       requireAgreement(running, 60);
       assertEquals(62, add(running, 1));
-      assertEquals(
-          0, CliProcess.run(temporary, "apply", "--base", counter(revision, "step: 3")).status());
+      assertEquals(0, CliProcess.run(temporary, "apply", "--base", counter("step: 3")).status());
       assertEquals(65, add(running, 1));
       requireAgreement(running, 65);
     }
@@ -100,7 +101,7 @@ class RuleChangeIT {
   /** The repair is that of docs/operate/replicas.md. */
   @Test
   void divergenceIsReportedAndRepaired() throws Exception {
-    String manifest = counter(4, "skew: 1");
+    String manifest = counter("skew: 1");
     try (Running running = Running.start(temporary, "--data", work + "/data", "--base", manifest)) {
       var _ = add(running, 10);
       Outcome text = InProcess.run(temporary, "compare", "counter");
@@ -112,7 +113,7 @@ class RuleChangeIT {
       assertTrue(json.at("/comparisons/0/differs").asBoolean(), json.toString());
     }
     // A change of the program guarantees that the blank replica cannot replay the log.
-    String corrected = counter(4, "skew: 0");
+    String corrected = counter("skew: 0");
     try (var _ = Running.start(temporary, "--data", work + "/data", "--base", corrected)) {
       assertEquals(1, InProcess.run(temporary, "compare", "counter").status());
     }

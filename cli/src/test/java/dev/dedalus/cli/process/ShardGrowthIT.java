@@ -55,8 +55,6 @@ class ShardGrowthIT {
 
   private static final Duration IDEMPOTENCY_KEY_PERIOD = Duration.ofSeconds(2);
   private static final Duration MIGRATION_MAX = Duration.ofMinutes(30);
-  private static final String HINT =
-      "kv would scale with more pods after adopting library revision";
 
   @TempDir private Path temporary = Path.of("");
 
@@ -73,8 +71,6 @@ class ShardGrowthIT {
     int shards;
     try (KnownKeysWorkload keys = new KnownKeysWorkload(router(), KEYS)) {
       try (Running running = startReleasedStore(data, keys)) {
-        assertTrue(running.command().errors().contains(HINT), running.command().errors());
-        assertTrue(InProcess.run(temporary, "status", "kv").out().contains(HINT));
         shards = migrateUnderLoad(running, data, keys);
         Outcome taken = InProcess.run(temporary, "backup", "kv", "-o", backup);
         assertTrue(taken.out().contains(" with " + shards + " shards"), taken.toString());

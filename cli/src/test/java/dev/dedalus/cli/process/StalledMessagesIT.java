@@ -40,7 +40,7 @@ class StalledMessagesIT {
     String program = Files.readString(GOSSIP);
     Path data = temporary.resolve("data");
     String[] arguments = {
-      "run", "--output", "json", "--data", data.toString(), "--base", manifest(program)
+      "run", "--output", "json", "--data", data.toString(), StoredPlans.file("gossip-5")
     };
     try (Running running =
         Running.of(CliProcess.startBy(SMALL_HEAP, temporary, arguments), temporary)) {
@@ -105,7 +105,7 @@ class StalledMessagesIT {
         kind: DedalusProtocol
         metadata: {name: gossip}
         spec:
-          program: {libraryRevision: 5, inline: %s}
+          program: {inline: %s}
         """
             .formatted(JsonNodeFactory.instance.textNode(program));
     return Files.writeString(temporary.resolve("gossip.yaml"), manifest).toString();

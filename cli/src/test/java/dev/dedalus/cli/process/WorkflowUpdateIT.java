@@ -25,7 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow-storage")
 @Timeout(600)
 class WorkflowUpdateIT {
-  /** A chain of hops never ends, and stops for good if one is lost or repeated. */
+  /**
+   * A chain of hops never ends, and stops for good if one is lost or repeated. In the stored plan,
+   * a hop also has the column {@code spare}.
+   */
   private static final String PROGRAM =
       """
       // allow DED-0904: rows are kept
@@ -36,13 +39,13 @@ class WorkflowUpdateIT {
       request state(key: int) sharded by key -> has;
       reply done();
       reply has(hops: int, rings: int, armed: int);
-      channel hop(key: int, n: int%s) sharded by key;
+      channel hop(key: int, n: int) sharded by key;
       service line survives 1 {
         table visits(key: int, n: int) key (key) sharded by key;
         table rung(key: int, n: int) key (key) sharded by key;
         table gates(key: int) sharded by key;
         table alarms(key: int, armed: int, due: int) key (key) fires at due sharded by key;
-        %s
+        converts hop(key: int, n: int, spare: int) to hop{key, n};
         hop{key, n: 1} :~ start{key}.
         visits{key, n} :+ hop{key, n}.
         hop{key, n: n + 1} :~ hop{key, n}, visits{key, n: last else 0}, n == last + 1, key == 1.
@@ -61,10 +64,10 @@ class WorkflowUpdateIT {
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path work = Path.of("");
 
-  private String manifest(int revision, String program) throws IOException {
+  private String manifest(String program) throws IOException {
     Map<String, Object> spec =
         Map.of(
-            "program", Map.of("inline", program, "libraryRevision", revision),
+            "program", Map.of("inline", program),
             "goals", Map.of("maxPods", 4));
     Map<String, Object> all =
         Map.of(
@@ -76,17 +79,15 @@ class WorkflowUpdateIT {
             Map.of("name", "chain"),
             "spec",
             spec);
-    return Files.writeString(work.resolve(revision + ".yaml"), Json.MAPPER.writeValueAsString(all))
+    return Files.writeString(work.resolve("chain.yaml"), Json.MAPPER.writeValueAsString(all))
         .toString();
   }
 
   @Test
   void aLiveUpdateThatAlsoConvertsAChannelKeepsThemAll() throws Exception {
-    String before = manifest(5, PROGRAM.formatted(", spare: int = 0", ""));
-    String after =
-        manifest(
-            6, PROGRAM.formatted("", "converts hop(key: int, n: int, spare: int) to hop{key, n};"));
-    try (Running running = Running.start(temporary, "--data", work + "/data", "--base", before)) {
+    String before = StoredPlans.file("chain-5");
+    String after = manifest(PROGRAM);
+    try (Running running = Running.start(temporary, "--data", work + "/data", before)) {
       call(running, "start", "1");
       call(running, "start", "2");
       call(running, "alarm", "3", "0");

@@ -275,7 +275,7 @@ public final class DeadLetters {
       return CompletableFuture.failedFuture(
           new RequestException(
               RefusalReason.CONSTRAINT,
-              "revision 5 of the library parks no messages; set spec.program.libraryRevision to 6"));
+              "this plan has library revision 5, which parks no messages; migrate to the current revision first"));
     }
     if (purges.get().isActive() || path.isCuttingOver()) {
       return CompletableFuture.failedFuture(busy());

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.courier.ReplyMerger;
-import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.LibrarySources;
 import dev.dedalus.library.LibraryVariant;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
@@ -108,14 +108,13 @@ class BackgroundMeaningTest {
             "remind(7, 100); wait 550ms; census(); eventually five() :- counts{| from: 7, notes: 5}."));
   }
 
-  @ParameterizedTest
-  @CsvSource({"5, !server::reminders{key: 7}", "6, server::reminders{key: 7}"})
-  void aFailedTimerFiresOnlyOnceAndKeepsItsRowFromRevision6On(int revision, String row) {
+  @Test
+  void aFailedTimerFiresOnlyOnceAndKeepsItsRow() {
     String text =
         withRule("reject(\"invalid\", \"\") :~ fired reminders{key: 7}.")
-            + "test t { remind(7, 100); wait 1s; census(); eventually ok() :- counts{id: 2}, %s. }"
-                .formatted(row);
-    Placement placement = LibraryVariant.onRevision(text, Map.of(), new LibraryRevision(revision));
+            + "test t { remind(7, 100); wait 1s; census(); eventually ok() :- counts{id: 2},"
+            + " server::reminders{key: 7}. }";
+    Placement placement = LibraryVariant.onRevision(text, Map.of(), LibrarySources.LATEST);
     assertEquals(
         Optional.empty(),
         TestRunner.run(placement, Checker.tests(placement.program()).getLast(), 1, 5, _ -> {})

@@ -124,8 +124,8 @@ public final class BackupArchive implements SnapshotSource, Closeable {
       throw new IOException(
           name
               + " is from survivors with unapplied log entries, which the lost servers may have"
-              + " acknowledged; restore it with the same program, parameters and"
-              + " spec.program.libraryRevision, and change them afterwards");
+              + " acknowledged; restore it with the same program, parameters and library revision, and change them"
+              + " afterwards. For an earlier revision, see docs/operate/backups.md#restore-with-the-backups-own-plan");
     }
     return recorded.conversionTo(next, accepted);
   }

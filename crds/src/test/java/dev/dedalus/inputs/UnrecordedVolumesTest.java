@@ -1,0 +1,71 @@
+package dev.dedalus.inputs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.crds.manifest.ManifestReader;
+import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.search.CancellationToken;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Volumes of release 2 have no record, and are named after the hash of their plan's nodes. The
+ * operator adopts them only if it plans the same nodes for the same spec. The specs are that
+ * release's samples, and commit c7210f8 computed the hashes, which must never be updated.
+ *
+ * <p>The sample of {@code twopc} allowed 10 pods, of which release 2 used 8. Later planners use
+ * more of them, so its owner must set {@code maxPods} to the number of pods that the protocol had.
+ */
+class UnrecordedVolumesTest {
+  @ParameterizedTest
+  @Tag("slow-rewrites")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          chain | 4 | {name: put, share: 0.3, payloadBytes: 16}, {name: get, share: 0.7, payloadBytes: 16} | 005fee6569c7890fdb1258c845b06d91
+          kv | 12 | {name: put, share: 0.5, payloadBytes: 16}, {name: get, share: 0.5, payloadBytes: 16} | e02df0afcafd6210309fd1cc8c48a367
+          lock | 12 | {name: acquire, share: 0.4}, {name: renew, share: 0.2}, {name: release, share: 0.4} | f080adf85fb3c67fc8ee4087b277f88e
+          log | 12 | {name: append, share: 0.5, payloadBytes: 64}, {name: read, share: 0.5} | 0a0e81f45de326ba5aefcafff9ec4211
+          quorum-write | 8 | {name: put, share: 0.5, payloadBytes: 16}, {name: get, share: 0.5, payloadBytes: 16} | 1850ddb30e4c3e1badf57a0387988355
+          twopc | 8 | {name: deposit, share: 0.4, payloadBytes: 8}, {name: transfer, share: 0.4, payloadBytes: 8}, {name: balance, share: 0.2, payloadBytes: 8} | c354d530356eac4f4c642b2358d99acb
+          """)
+  void theFirstRevisionPlansTheNodesOfRelease2(
+      String program, int pods, String requests, String nodesHash) {
+    ReadResult reading =
+        read(
+            "program: {library: %s}, goals: {maxPods: %d}, workload: {requests: [%s]}"
+                .formatted(program, pods, requests));
+    Plan plan =
+        PlanningOutcome.search(reading, reading.inputs().orElseThrow(), CancellationToken.NONE)
+            .plan()
+            .orElseThrow();
+    assertEquals(nodesHash, plan.nodesHash());
+  }
+
+  @Test
+  void aProgramThatRelease2LackedCannotHaveWrittenThem() {
+    String message = read("program: {library: store}").findings().getFirst().message();
+    assertTrue(message.endsWith("release 2, whose library had no program \"store\""), message);
+  }
+
+  private static ReadResult read(String spec) {
+    String text =
+        """
+        apiVersion: dedalus.dev/v1alpha1
+        kind: DedalusProtocol
+        metadata: {name: test}
+        spec: {%s}
+        """
+            .formatted(spec);
+    return ManifestInputs.of(
+        ManifestReader.read("test.yaml", text).manifest().orElseThrow(),
+        Optional.empty(),
+        LibraryRevision.FIRST);
+  }
+}
