@@ -12,6 +12,7 @@ import dev.dedalus.health.StreamLog;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
+import dev.dedalus.process.LastError;
 import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.process.NodeName;
@@ -26,10 +27,7 @@ import dev.dedalus.transport.tls.PeerTls;
 import dev.dedalus.wal.UnreadableWalException;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 
 /** The entry point of a node process. {@link NodeOptions#USAGE} lists its options. */
 public final class NodeMain {
@@ -38,21 +36,20 @@ public final class NodeMain {
   /** Runs the node and exits with an {@link ExitStatus}. */
   public static void main(String[] arguments) {
     TerminationMessage.CONTAINER.prepare(MemoryBudget.PROCESS);
-    AtomicReference<String> cause =
-        new AtomicReference<>("the node stopped; its log gives the cause");
-    int status = run(cause::set, arguments);
-    TerminationMessage.CONTAINER.write(Objects.requireNonNull(cause.get()));
+    LastError cause = new LastError();
+    int status = run(cause, arguments);
+    TerminationMessage.CONTAINER.write(cause.explain(status));
     Runtime.getRuntime().halt(status);
   }
 
-  private static int run(Consumer<String> terminationMessage, String... arguments) {
+  private static int run(LastError cause, String... arguments) {
     NameLookup.rememberNothing();
     NodeOptions options;
     Log log;
     try {
       ListenAddress.defaultToAllInterfaces();
       options = NodeOptions.parse(NodeName.complete(arguments, System.getenv("HOSTNAME")));
-      log = StreamLog.ofProcess(options.node());
+      log = cause.watch(StreamLog.ofProcess(options.node()));
     } catch (IllegalArgumentException e) {
       System.err.println("dedalus-node: " + e.getMessage() + "\n" + NodeOptions.USAGE);
       return ExitStatus.WRONG_USAGE;
@@ -83,7 +80,6 @@ public final class NodeMain {
       deployment = deployment(options, plan, node.get());
     } catch (IOException e) {
       log.error(Causes.describe(e));
-      terminationMessage.accept(Causes.describe(e));
       return ExitStatus.WRONG_INPUT;
     }
     return serve(options, plan, node.get(), deployment, log);

@@ -6,8 +6,10 @@ import dev.dedalus.health.Log;
 import dev.dedalus.health.StreamLog;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
+import dev.dedalus.process.LastError;
 import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.NodeName;
+import dev.dedalus.process.TerminationMessage;
 import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.transport.address.NameLookup;
 import dev.dedalus.transport.deployment.DeploymentId;
@@ -22,17 +24,20 @@ public final class RouterMain {
 
   /** Runs the router and exits with an {@link ExitStatus}. */
   public static void main(String[] arguments) {
-    Runtime.getRuntime().halt(run(arguments));
+    LastError cause = new LastError();
+    int status = run(cause, arguments);
+    TerminationMessage.CONTAINER.write(cause.explain(status));
+    Runtime.getRuntime().halt(status);
   }
 
-  private static int run(String... arguments) {
+  private static int run(LastError cause, String... arguments) {
     NameLookup.rememberNothing();
     RouterOptions options;
     Log log;
     try {
       ListenAddress.defaultToAllInterfaces();
       options = RouterOptions.parse(NodeName.complete(arguments, System.getenv("HOSTNAME")));
-      log = StreamLog.ofProcess(PeerNames.router(options.router()));
+      log = cause.watch(StreamLog.ofProcess(PeerNames.router(options.router())));
     } catch (IllegalArgumentException e) {
       System.err.println("dedalus-router: " + e.getMessage() + "\n" + RouterOptions.USAGE);
       return ExitStatus.WRONG_USAGE;
