@@ -37,9 +37,14 @@ where there is nothing yet.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [list, watch, patch, delete]
-# The operator reads events to explain why pods do not start, and writes the events of a protocol.
+# The operator creates pods only in dry runs, which RBAC cannot express, and deletes only routers that are not ready
+# (docs/operate/security.md#rbac).
 - apiGroups: [""]
   resources: [pods]
+  verbs: [list, create, delete]
+# Before a pod stops, the operator checks that its successor fits the quotas.
+- apiGroups: [""]
+  resources: [resourcequotas]
   verbs: [list]
 # EndpointSlices give the zone of each pod.
 - apiGroups: [discovery.k8s.io]
@@ -56,6 +61,7 @@ where there is nothing yet.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [roles, rolebindings]
   verbs: [get, create, patch, delete]
+# The operator reads events to explain why pods do not start, and writes the events of a protocol.
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [list, create]

@@ -93,6 +93,8 @@ class GrantsE2E {
     granted.remove("coordination.k8s.io/leases update");
     // The audit log records a port-forward as "get", but some API servers also require "create".
     granted.remove("/pods/portforward create");
+    // Only the update of a router that is down needs it (BadChangesE2E).
+    granted.remove("/pods delete");
     // Only backups and restores need these (ScheduledBackupE2E, BackupsIT).
     granted.removeIf(right -> right.matches("(batch|rbac.*)/\\w+ (get|create|patch|delete)"));
     String user = "system:serviceaccount:" + Charts.NAMESPACE + ":" + ACCOUNT;

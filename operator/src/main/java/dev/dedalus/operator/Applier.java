@@ -10,6 +10,7 @@ import dev.dedalus.operator.apply.Fingerprint;
 import dev.dedalus.operator.apply.Inventory;
 import dev.dedalus.operator.apply.ObjectApplier;
 import dev.dedalus.operator.apply.ObjectWriter;
+import dev.dedalus.operator.apply.PodAdmission;
 import dev.dedalus.operator.apply.RecreateStrategy;
 import dev.dedalus.operator.apply.RolloutPause;
 import dev.dedalus.operator.backup.BackupSuspension;
@@ -58,7 +59,7 @@ final class Applier {
   private final Context<ProtocolResource> context;
   private final ObjectWriter writer;
   private final Observation observed;
-  private final Fetched fetched;
+  private Fetched fetched;
   private final Decision decision;
   private final PlanStore store;
   private final ProtocolVolumes volumes;
@@ -135,7 +136,10 @@ final class Applier {
         .ifPresent(plan ->
             new MigrationFinalizer(fetched, plan)
                 .liftFences(context.getClient(), services.migrations(), decision.blueprint(plan)));
-    RolloutPause.update(fetched, observed.volumes().activePlan(fetched), writer);
+    fetched =
+        fetched.withObjects(
+            RolloutPause.update(
+                fetched, observed.volumes().activePlan(fetched), observed.pods(), writer));
     Applied applied =
         switch (decision.action()) {
           case ReconcileAction.Wait _, ReconcileAction.Commit _ -> Applied.NOTHING;
@@ -235,6 +239,13 @@ final class Applier {
 
   private Applied announce(ReconcileAction.Recreate recreate) {
     recreate.from().ifPresent(this::hold);
+    List<HasMetadata> next = DesiredObjects.of(decision.blueprint(recreate.to()));
+    Optional<Applied.Held> refusal =
+        new PodAdmission(context.getClient(), observed.pods(), next).ofRecreate();
+    if (refusal.isPresent()) {
+      // Without an announcement, the change is never committed.
+      return Applied.NOTHING.waiting(refusal.get());
+    }
     return Applied.held(
         Reason.InterruptionAhead,
         RecreateStrategy.announcement(recreate.to().getMetadata().getName())
@@ -262,6 +273,7 @@ final class Applier {
             decision.isAnnounced(),
             plan.getSpec().current(),
             new MigrationFinalizer(fetched, plan).objects(),
+            observed.pods(),
             fetched.problems(),
             fetched.assessment())
         // A hibernation has deleted the disruption budgets, which is no drift.

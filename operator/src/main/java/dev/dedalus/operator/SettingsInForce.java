@@ -51,7 +51,8 @@ record SettingsInForce(
 
   static SettingsInForce of(Observation observed, Validated validated, ReconcileAction selected) {
     ProtocolResource protocol = observed.protocol();
-    if (!(validated instanceof Validated.Valid valid)) {
+    Optional<ProtocolSpec> usable = validated.usableSpec();
+    if (usable.isEmpty()) {
       return new SettingsInForce(
           selected, Validation.specOrDefaults(protocol), false, Optional.empty());
     }
@@ -61,19 +62,19 @@ record SettingsInForce(
         observed
             .volumes()
             .activePlan(observed.fetched())
-            .filter(plan -> !valid.isSpecOf(plan))
+            .filter(plan -> validated instanceof Validated.Valid valid && !valid.isSpecOf(plan))
             .flatMap(SettingsInForce::annotation);
     if (!(selected instanceof ReconcileAction.Apply apply)
         || apply.verdict() instanceof Verdict.Running
         || recorded.isEmpty()) {
-      return new SettingsInForce(selected, valid.spec(), false, Optional.of(current));
+      return new SettingsInForce(selected, usable.get(), false, Optional.of(current));
     }
 
     Optional<ObjectNode> earlier = parse(recorded.get());
     Optional<ProtocolSpec> spec = earlier.flatMap(settings -> specWith(settings, protocol));
     if (spec.isEmpty()) {
       ReconcileAction hold = new ReconcileAction.Hold(apply.verdict(), apply.plan());
-      return new SettingsInForce(hold, valid.spec(), true, Optional.empty());
+      return new SettingsInForce(hold, usable.get(), true, Optional.empty());
     }
     Verdict verdict = withNote(apply.verdict(), note(earlier.get(), current));
     return new SettingsInForce(

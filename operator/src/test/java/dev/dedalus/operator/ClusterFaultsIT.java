@@ -68,7 +68,7 @@ class ClusterFaultsIT {
                   protocol.getStatus().waitingFor() != null
                       && protocol.getStatus().waitingFor().contains("exceeded quota: pods"));
       Condition why = OperatorFixture.condition(waiting, ConditionType.Reconciling);
-      assertTrue(why.message().contains(" cannot create a pod: create Pod echo-"), why.message());
+      assertTrue(why.message().contains(" cannot create a pod: pods \"echo-"), why.message());
       assertFalse(why.message().contains("a deleted quota"), why.message());
       fixture.client.resource(quota).delete();
       fixture.makeReady("echo");

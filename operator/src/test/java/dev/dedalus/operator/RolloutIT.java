@@ -11,6 +11,7 @@ import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.PodAffinities;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
@@ -43,6 +44,8 @@ class RolloutIT {
       """;
   private static final List<String> SETS =
       List.of("shop-store-0", "shop-store-1", "shop-store-2", "shop-router");
+  private static final String REPELLED = "node(s) didn't match pod anti-affinity rules";
+  private static final String ANNOTATED = "pods: {podTemplate: {annotations: {changed: once}}}";
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
   private OperatorFixture fixture;
@@ -109,7 +112,9 @@ class RolloutIT {
     String before = pod("shop-router").get().getMetadata().getUid();
     fixture.freezeNotice();
     fixture.apply(NAME, SPEC + "pods: {resources: {limits: {memory: 1Gi}}}");
-    reportNoHost(fixture.client.pods().inNamespace(fixture.namespace).withName("shop-router-1"));
+    reportNoHost(
+        fixture.client.pods().inNamespace(fixture.namespace).withName("shop-router-1"),
+        "Insufficient cpu");
     Condition ahead = fixture.await(NAME, ConditionType.Reconciling, Reason.InterruptionAhead);
     assertTrue(ahead.message().contains("shop-router"), ahead.message());
     fixture.awaitReconcile(() -> fixture.touch("shop-peers"));
@@ -126,8 +131,8 @@ class RolloutIT {
   void sharedHostsReachTheReadyNodeThatRepelsTheOthers() {
     report(pod("shop-store-0"), "{\"type\": \"Ready\", \"status\": \"True\"}");
     fixture.await(NAME, protocol -> "1/4".equals(protocol.getStatus().pods()));
-    reportNoHost(pod("shop-store-1"));
-    reportNoHost(pod("shop-store-2"));
+    reportNoHost(pod("shop-store-1"), REPELLED);
+    reportNoHost(pod("shop-store-2"), REPELLED);
     Condition degraded = fixture.await(NAME, ConditionType.Degraded, Reason.NoCandidateHost);
     assertTrue(degraded.message().contains("set spec.allowSharedHosts"), degraded.message());
 
@@ -144,13 +149,64 @@ class RolloutIT {
     assertEquals(Reason.SharedHostsAllowed.name(), hosts.reason());
   }
 
+  @Test
+  void aRouterThatIsDownIsUpdatedFirst() throws InterruptedException {
+    String two = SPEC + "access: {routers: {min: 2}}\n";
+    fixture.apply(NAME, two);
+    fixture.makeReady(NAME);
+    String serving = router(1).get().getMetadata().getUid();
+    report(router(0), "{\"type\": \"Ready\", \"status\": \"False\"}");
+    fixture.await(NAME, ConditionType.Degraded, Reason.PodsMissing);
+
+    fixture.apply(NAME, two + ANNOTATED);
+    router(0).waitUntilCondition(pod -> pod != null && isAnnotated(pod), 1, TimeUnit.MINUTES);
+    fixture.awaitReconcile(() -> fixture.touch("shop-peers"));
+    assertEquals(serving, router(1).get().getMetadata().getUid());
+
+    fixture.makeReady(NAME);
+    assertTrue(isAnnotated(router(1).get()));
+    assertEquals(List.of(), fixture.events(NAME, "DriftCorrected"));
+  }
+
+  @Test
+  void aPodThatIsDeletedBeforeItsTurnGetsTheNewTemplate() {
+    String three = SPEC + "access: {routers: {min: 3}}\n";
+    fixture.apply(NAME, three);
+    fixture.makeReady(NAME);
+    fixture.apply(NAME, three + ANNOTATED);
+    router(2).waitUntilCondition(pod -> pod != null && isAnnotated(pod), 1, TimeUnit.MINUTES);
+    // Otherwise the operator would replace a router that has returned with the old template.
+    fixture.stopOperator();
+    String before = router(0).get().getMetadata().getUid();
+
+    router(0).delete();
+
+    Pod successor =
+        router(0)
+            .waitUntilCondition(
+                pod -> pod != null && !pod.getMetadata().getUid().equals(before),
+                1,
+                TimeUnit.MINUTES);
+    fixture.startOperator();
+    assertTrue(isAnnotated(successor));
+  }
+
+  private PodResource router(int ordinal) {
+    return fixture.client.pods().inNamespace(fixture.namespace).withName("shop-router-" + ordinal);
+  }
+
+  private static boolean isAnnotated(Pod pod) {
+    return pod.getMetadata().getAnnotations().containsKey("changed");
+  }
+
   /** Does what the scheduler does with a pod that fits on no host. */
-  private void reportNoHost(PodResource pod) {
+  private void reportNoHost(PodResource pod, String cause) {
     report(
         pod,
         """
-        {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "full"}
-        """);
+        {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "0/1 nodes are available: 1 %s."}
+        """
+            .formatted(cause));
   }
 
   private void report(PodResource pod, String condition) {

@@ -165,6 +165,12 @@ public enum Reason {
       Stalled,
       "The API server rejected an object with an error that a retry cannot fix.",
       "Read the API server's error in the message. It names the rejected field."),
+  PodsRefused(
+      Stalled,
+      "The API server refuses new pods, for example because of a LimitRange, a ResourceQuota, Pod"
+          + " Security or an admission policy. The operator stops no pod that could not return.",
+      "Revert the change, or [lift the restriction](../operate/troubleshooting.md#new-pods-are-refused)."
+          + " `Degraded` has this reason too."),
   Defect(
       Stalled,
       "The operator failed unexpectedly. Its log has the details.",
@@ -187,6 +193,11 @@ public enum Reason {
       "Pods that were ready earlier are no longer ready.",
       "Wait for the pods to recover. If they do not, see"
           + " [Troubleshooting](../operate/troubleshooting.md)."),
+  PodsFailing(
+      Degraded,
+      "A pod cannot pull its image, mount a volume or start, or it keeps crashing. A rolling update"
+          + " does not go past that pod.",
+      "The message quotes the error. Correct its cause, or revert the last change."),
   PodsIsolated(
       Degraded,
       "Some ready pods cannot reach a quorum. The other pods still form one.",
@@ -205,7 +216,7 @@ public enum Reason {
   NoCandidateHost(
       Degraded,
       "Pods cannot be scheduled, often because logical nodes of one component must not share"
-          + " a host.",
+          + " a host. `Stalled` has this reason too if the update of the only router cannot go on.",
       "Add hosts. For a trial, set `spec.allowSharedHosts: true`. See"
           + " [Troubleshooting](../operate/troubleshooting.md)."),
   NodeRecovering(

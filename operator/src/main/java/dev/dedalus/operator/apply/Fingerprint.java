@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * of ours (the hash is another) from one of somebody else (the hash is the same, the object not).
  */
 public final class Fingerprint {
-  private static final String ANNOTATION = "dedalus.dev/wanted";
+  static final String ANNOTATION = "dedalus.dev/wanted";
   private static final int BYTES = 8;
 
   private Fingerprint() {}

@@ -4,9 +4,12 @@ import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.ObjectKey;
 import dev.dedalus.operator.fetch.PodProblem;
+import dev.dedalus.operator.fetch.SetPods;
+import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.replicas.Assessment;
 import dev.dedalus.operator.replicas.RestartVeto;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
@@ -24,6 +27,7 @@ public final class ObjectApplier {
   private final DriftRateLimiter drift;
   private final boolean announced;
   private final PlanContent plan;
+  private final List<Pod> pods;
   private final List<PodProblem> problems;
   private final Assessment assessment;
   private final Map<ObjectKey, HasMetadata> actual = new LinkedHashMap<>();
@@ -31,6 +35,10 @@ public final class ObjectApplier {
   private final List<String> corrected = new ArrayList<>();
   private final List<String> conflicts = new ArrayList<>();
   private Optional<Applied.Held> held = Optional.empty();
+
+  /** An obstacle that needs a user, and so takes precedence over everything that only waits. */
+  private Optional<Applied.Held> stalled = Optional.empty();
+
   private boolean complete = true;
 
   /**
@@ -46,6 +54,7 @@ public final class ObjectApplier {
       boolean announced,
       PlanContent plan,
       List<HasMetadata> objects,
+      List<Pod> pods,
       List<PodProblem> problems,
       Assessment assessment) {
     this.assessment = assessment;
@@ -54,6 +63,7 @@ public final class ObjectApplier {
     this.announced = announced;
     objects.forEach(object -> actual.put(ObjectKey.of(object), object));
     this.plan = plan;
+    this.pods = pods;
     this.problems = problems;
   }
 
@@ -72,6 +82,7 @@ public final class ObjectApplier {
     List<HasMetadata> possible = reservation.limit(desired);
     Rollout rollout = new Rollout(plan, sets(actual.values()), sets(possible), problems);
     rollout.addDownPods(assessment);
+    Guards guards = new Guards(rollout, new PodAdmission(writer.client(), pods, possible));
     for (HasMetadata object : possible) {
       ObjectKey key = ObjectKey.of(object);
       DesiredObject wanted = Objects.requireNonNull(byKey.get(key));
@@ -81,7 +92,7 @@ public final class ObjectApplier {
           complete &= actual.containsKey(key);
           hold(obstacle.get().reason(), obstacle.get().message());
         } else if (!wanted.keepsPods() || !actual.containsKey(key)) {
-          one(key, writer.stamp(withSurge(key, object)), wasComplete, rollout);
+          one(key, writer.stamp(duringUpdate(key, object)), wasComplete, guards);
         }
       } catch (KubernetesClientException e) {
         complete &= actual.containsKey(key);
@@ -96,8 +107,11 @@ public final class ObjectApplier {
     }
     workload.forEach(one -> held = held.or(one::deferred));
     actual.forEach(this::surplus);
-    return new Applied(written, corrected, conflicts, held, complete);
+    return new Applied(written, corrected, conflicts, stalled.or(() -> held), complete);
   }
+
+  /** The checks that precede a restart of pods. */
+  private record Guards(Rollout rollout, PodAdmission admission) {}
 
   private static List<StatefulSet> sets(Collection<HasMetadata> objects) {
     return objects.stream()
@@ -106,12 +120,12 @@ public final class ObjectApplier {
         .toList();
   }
 
-  private void one(ObjectKey key, HasMetadata desired, boolean wasComplete, Rollout rollout) {
+  private void one(ObjectKey key, HasMetadata desired, boolean wasComplete, Guards guards) {
     HasMetadata now = actual.get(key);
     if (now == null) {
       now = writer.read(desired);
       if (now == null) {
-        create(key, desired, wasComplete);
+        create(key, desired, wasComplete, guards.admission());
         return;
       }
     }
@@ -124,20 +138,42 @@ public final class ObjectApplier {
     } else {
       HasMetadata possible = ClaimTemplates.keep(now, desired);
       if (!writer.matches(now, possible)) {
-        change(key, now, possible, rollout);
+        change(key, now, possible, guards);
+      } else if (now instanceof StatefulSet set && RouterSurge.isRouter(set)) {
+        continueUpdate(set);
       }
     }
   }
 
-  private HasMetadata withSurge(ObjectKey key, HasMetadata object) {
-    return object instanceof StatefulSet desired
-            && RouterSurge.isLoneRouter(desired)
-            && actual.get(key) instanceof StatefulSet now
-        ? new RouterSurge(now, problems).apply(desired, !writer.keepsTemplate(now, desired))
-        : object;
+  /** Adds the pause and the second router that an update needs. */
+  private HasMetadata duringUpdate(ObjectKey key, HasMetadata object) {
+    if (!(object instanceof StatefulSet desired && actual.get(key) instanceof StatefulSet now)) {
+      return object;
+    }
+    StatefulSet set =
+        RouterSurge.isLoneRouter(desired) ? surge(now, desired).apply(desired) : desired;
+    return RolloutPause.isPaused(now) ? RolloutPause.paused(set) : set;
   }
 
-  private void create(ObjectKey key, HasMetadata desired, boolean wasComplete) {
+  private RouterSurge surge(StatefulSet now, StatefulSet desired) {
+    return new RouterSurge(SetPods.of(now, pods), problems, !writer.keepsTemplate(now, desired));
+  }
+
+  /** Handles routers whose StatefulSet is as desired, but whose update may be unable to go on. */
+  private void continueUpdate(StatefulSet set) {
+    SetPods routers = SetPods.of(set, pods);
+    stalled = stalled.or(new RouterSurge(routers, problems, false)::obstacle);
+    if (RolloutPause.isPaused(set)) {
+      RolloutPause.replaceUnready(routers, writer);
+      RolloutPause.awaitedRouter(routers, ordinal -> !routers.isUpdated(ordinal))
+          .map(ordinal -> set.getMetadata().getName() + "-" + ordinal)
+          .ifPresent(pod ->
+              hold(Reason.RollingOut, "waiting to update the routers until " + pod + " is ready"));
+    }
+  }
+
+  private void create(
+      ObjectKey key, HasMetadata desired, boolean wasComplete, PodAdmission admission) {
     // A new StatefulSet adopts the pods of a deleted one, and replaces those that differ from it.
     Optional<String> veto =
         desired instanceof StatefulSet set
@@ -148,6 +184,12 @@ public final class ObjectApplier {
       hold(Reason.RollingOut, "waiting to create " + key + " " + veto.get());
       return;
     }
+    if (desired instanceof StatefulSet set
+        && SetPods.of(set, pods).servesAny()
+        && stallIfRefused(set, admission)) {
+      complete = false;
+      return;
+    }
     writer.write(desired);
     written.add(key.toString());
     if (wasComplete) {
@@ -155,7 +197,7 @@ public final class ObjectApplier {
     }
   }
 
-  private void change(ObjectKey key, HasMetadata now, HasMetadata desired, Rollout rollout) {
+  private void change(ObjectKey key, HasMetadata now, HasMetadata desired, Guards guards) {
     List<String> foreign = writer.foreignFields(now, desired);
     boolean isDrift = Fingerprint.isSame(now, desired);
     if (!foreign.isEmpty()) {
@@ -169,10 +211,14 @@ public final class ObjectApplier {
               + "; the operator has stopped correcting it for now");
       return;
     }
-    if (now instanceof StatefulSet set && !admit(set, (StatefulSet) desired, isDrift, rollout)) {
-      return;
+    if (now instanceof StatefulSet set && mayRestartPods(set, (StatefulSet) desired, isDrift)) {
+      if (!admit(set, (StatefulSet) desired, isDrift, guards)) {
+        return;
+      }
+      writer.write(withPauseForRouters(set, (StatefulSet) desired));
+    } else {
+      writer.write(desired);
     }
-    writer.write(desired);
     written.add(key.toString());
     if (isDrift) {
       drift.count(desired.getMetadata().getNamespace(), key);
@@ -180,22 +226,45 @@ public final class ObjectApplier {
     }
   }
 
-  /** Enters a StatefulSet into the rolling update, or records why it waits and returns false. */
-  private boolean admit(StatefulSet now, StatefulSet desired, boolean isDrift, Rollout rollout) {
-    boolean lacksSurge = new RouterSurge(now, problems).hasFailed();
-    // Reverting a manual change, such as that of the update strategy, can restart pods too.
-    boolean isHarmless =
-        !isDrift || !now.getSpec().getReplicas().equals(desired.getSpec().getReplicas());
-    if (isHarmless && !lacksSurge && writer.keepsTemplate(now, desired)) {
-      return true;
+  /** Reverting a manual change, such as that of the update strategy, can restart pods too. */
+  private boolean mayRestartPods(StatefulSet now, StatefulSet desired, boolean isDrift) {
+    return (isDrift && now.getSpec().getReplicas().equals(desired.getSpec().getReplicas()))
+        || !writer.keepsTemplate(now, desired)
+        || lacksSurge(now, desired);
+  }
+
+  private boolean lacksSurge(StatefulSet now, StatefulSet desired) {
+    return RouterSurge.isLoneRouter(desired) && surge(now, desired).hasFailed();
+  }
+
+  /** The pause must precede the template, because the controller acts at once. */
+  private StatefulSet withPauseForRouters(StatefulSet now, StatefulSet desired) {
+    if (!RouterSurge.isRouter(now)
+        || RolloutPause.isPaused(now)
+        || RolloutPause.awaitedRouter(SetPods.of(now, pods), _ -> true).isEmpty()) {
+      return desired;
     }
+    var _ = RolloutPause.set(now, true, writer);
+    return RolloutPause.paused(desired);
+  }
+
+  /** Enters a StatefulSet into the rolling update, or records why it waits and returns false. */
+  private boolean admit(StatefulSet now, StatefulSet desired, boolean isDrift, Guards guards) {
+    Rollout rollout = guards.rollout();
     Optional<String> veto = new RestartVeto(assessment, now).ofUpdate();
     if (veto.isPresent()) {
       hold(
           Reason.RollingOut, "waiting to update " + now.getMetadata().getName() + " " + veto.get());
       return false;
     }
-    if (!announced && (lacksSurge || (!isDrift && rollout.interrupts(now)))) {
+    boolean interrupts = lacksSurge(now, desired) || (!isDrift && rollout.interrupts(now));
+    // A StatefulSet without replicas has no pod to lose, and one that waits is checked in its turn.
+    if (StatefulSetState.of(now).wanted() > 0
+        && (interrupts || rollout.mayEnter(now))
+        && stallIfRefused(now, guards.admission())) {
+      return false;
+    }
+    if (!announced && interrupts) {
       // The announcement must not wait for a rolling update of other pods.
       held = held.filter(earlier -> earlier.reason() != Reason.RollingOut);
       hold(
@@ -208,6 +277,13 @@ public final class ObjectApplier {
     Optional<String> wait = rollout.enter(now);
     wait.ifPresent(message -> hold(Reason.RollingOut, message));
     return wait.isEmpty();
+  }
+
+  /** Returns true, and records the obstacle, if the API server would refuse the desired pods. */
+  private boolean stallIfRefused(StatefulSet set, PodAdmission admission) {
+    Optional<Applied.Held> refusal = admission.ofUpdate(set.getMetadata().getName());
+    stalled = stalled.or(() -> refusal);
+    return refusal.isPresent();
   }
 
   /** What the plan does not have any more. */

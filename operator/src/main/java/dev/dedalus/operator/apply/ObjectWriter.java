@@ -291,12 +291,23 @@ public final class ObjectWriter {
     counted(actual);
   }
 
+  /** Deletes an object unless it has changed since it was read. */
+  void deleteIfUnchanged(HasMetadata actual) {
+    try {
+      deleteUnchanged(actual);
+    } catch (KubernetesClientException refusal) {
+      if (refusal.getCode() != CONFLICT) {
+        throw refusal;
+      }
+    }
+  }
+
   private <T extends HasMetadata> T counted(T object) {
     written.add(ObjectKey.of(object).toString());
     return object;
   }
 
-  private KubernetesClient client() {
+  KubernetesClient client() {
     return context.getClient();
   }
 

@@ -86,6 +86,11 @@ final class Rollout {
         .forEach(set -> nodes(down, set).add(instance(set)));
   }
 
+  /** Whether {@link #enter} would succeed. */
+  boolean mayEnter(StatefulSet set) {
+    return awaited(set).isEmpty();
+  }
+
   /** Why a set may not be changed now; empty if it may, and its node counts as down from now on. */
   Optional<String> enter(StatefulSet set) {
     Set<String> awaited = awaited(set);

@@ -32,6 +32,10 @@ final class StatefulSets {
         .withTemplate(template)
         .withNewUpdateStrategy()
         .withType("RollingUpdate")
+        // Without a partition, the controller recreates a deleted pod from the old template.
+        .withNewRollingUpdate()
+        .withPartition(0)
+        .endRollingUpdate()
         .endUpdateStrategy()
         .endSpec()
         .build();

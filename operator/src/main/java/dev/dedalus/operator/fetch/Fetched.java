@@ -64,6 +64,11 @@ public record Fetched(
         .findFirst();
   }
 
+  /** Returns a copy with the objects as they are after a write. */
+  public Fetched withObjects(List<HasMetadata> written) {
+    return new Fetched(protocol, program, written, plans, planConfigMaps, problems, assessment);
+  }
+
   /** Returns a copy with other problems. */
   public Fetched withProblems(List<PodProblem> others) {
     return new Fetched(protocol, program, objects, plans, planConfigMaps, others, assessment);

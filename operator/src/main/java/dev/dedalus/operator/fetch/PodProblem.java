@@ -9,8 +9,14 @@ import java.util.Optional;
  *
  * @param reason present if the problem makes the protocol {@code Degraded}
  * @param message a sentence without a final period
+ * @param details a longer form of the message, for an event
  */
-public record PodProblem(String pod, Optional<Reason> reason, String message) {
+public record PodProblem(String pod, Optional<Reason> reason, String message, String details) {
+  /** Creates a problem whose message has all details. */
+  public PodProblem(String pod, Optional<Reason> reason, String message) {
+    this(pod, reason, message, message);
+  }
+
   /** Whether the scheduler has found no host for the pod. */
   public boolean noHost() {
     return is(Reason.NoCandidateHost);
@@ -27,6 +33,6 @@ public record PodProblem(String pod, Optional<Reason> reason, String message) {
   }
 
   PodProblem followedBy(String text) {
-    return new PodProblem(pod, reason, message + text);
+    return new PodProblem(pod, reason, message + text, details + text);
   }
 }

@@ -9,11 +9,12 @@ import dev.dedalus.operator.build.InitialState;
 import dev.dedalus.operator.build.NodeStatefulSet;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.build.PodAffinities;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class PodProblems {
   /** How many problems of one kind a status names. */
   public static final int SHOWN_MAX = 3;
+
+  /** How much of the scheduler's explanation a condition quotes. */
+  private static final int CAUSE_CHARACTERS_MAX = 200;
+
+  /** The failed attempts that make a mount a problem. One can fail while the kubelet is busy. */
+  private static final int MOUNTS_MIN = 3;
 
   /** The waiting reasons of a container that may need action from a user. */
   private static final Set<String> WAITING =
@@ -55,9 +61,8 @@ public final class PodProblems {
       List<Pod> pods,
       Optional<PlanResource> active) {
     ObjectMeta owner = resource.getMetadata();
-    String namespace = owner.getNamespace();
 
-    List<PodProblem> problems = new ArrayList<>(missing(client, namespace, sets));
+    List<PodProblem> problems = new ArrayList<>(new MissingPods(client, pods).of(sets));
     List<PodProblem> catchingUp = new ArrayList<>();
 
     boolean isAwaited =
@@ -68,7 +73,10 @@ public final class PodProblems {
       String hint = replacementHint(pod, sets);
       unscheduled(pod).map(problem -> problem.followedBy(hint)).ifPresent(unscheduled::add);
       if (problems.size() < SHOWN_MAX) {
-        waiting(pod).map(problem -> problem.followedBy(hint)).ifPresent(problems::add);
+        failing(pod)
+            .or(() -> unmounted(client, pod))
+            .map(problem -> problem.followedBy(hint))
+            .ifPresent(problems::add);
       }
       awaitingBackup(pod, resource)
           .filter(_ -> isAwaited)
@@ -155,55 +163,35 @@ public final class PodProblems {
     return name(pod).substring(Math.max(0, name(pod).lastIndexOf('-')));
   }
 
-  /** The reasons why pods were not created, from the events of the StatefulSet controller. */
-  private static List<PodProblem> missing(
-      KubernetesClient client, String namespace, List<StatefulSet> sets) {
-    Map<String, PodProblem> bySet = new TreeMap<>();
-    List<String> lacking =
-        sets.stream()
-            .filter(set -> !StatefulSetState.of(set).hasAllPods())
-            // By UID: the events of a deleted StatefulSet with the same name outlive it.
-            .map(set -> set.getMetadata().getUid())
-            .toList();
-    if (lacking.isEmpty()) {
-      return List.of();
-    }
-    for (Event event :
-        client
-            .events()
-            .v1()
-            .events()
-            .inNamespace(namespace)
-            .withField("reason", "FailedCreate")
-            .list()
-            .getItems()) {
-      String set = event.getRegarding() == null ? "" : event.getRegarding().getName();
-      String uid =
-          event.getRegarding() == null ? "" : Objects.toString(event.getRegarding().getUid(), "");
-      if (lacking.contains(uid) && (bySet.size() < SHOWN_MAX || bySet.containsKey(set))) {
-        bySet.put(
-            set,
-            new PodProblem(
-                set, Optional.empty(), set + " cannot create a pod: " + event.getNote()));
-      }
-    }
-    return List.copyOf(bySet.values());
-  }
-
-  private static Optional<PodProblem> unscheduled(Pod pod) {
+  /** Returns the scheduler's explanation if it has found no host for a pod. */
+  public static Optional<String> schedulerMessage(Pod pod) {
     return pod.getStatus().getConditions().stream()
         .filter(condition -> condition.getType().equals("PodScheduled"))
         .filter(condition -> "Unschedulable".equals(condition.getReason()))
         .findFirst()
-        .map(condition ->
+        .map(condition -> String.valueOf(condition.getMessage()));
+  }
+
+  /** Says that a pod has found no host, with the first sentence of the scheduler's explanation. */
+  public static String noHost(Pod pod) {
+    String cause = schedulerMessage(pod).orElse("").split("\\.( |$)", 2)[0];
+    return "%s cannot be scheduled (%s)"
+        .formatted(
+            name(pod),
+            cause.length() > CAUSE_CHARACTERS_MAX
+                ? cause.substring(0, CAUSE_CHARACTERS_MAX) + "…"
+                : cause);
+  }
+
+  static Optional<PodProblem> unscheduled(Pod pod) {
+    // The constraints are no remedy for a host that is full or cordoned.
+    return schedulerMessage(pod)
+        .map(message ->
             new PodProblem(
                 name(pod),
                 Optional.of(Reason.NoCandidateHost),
-                name(pod)
-                    + " cannot be scheduled ("
-                    + condition.getMessage()
-                    + ")"
-                    + constraints(pod)));
+                noHost(pod) + (message.contains("affinity") ? constraints(pod) : ""),
+                name(pod) + " cannot be scheduled (" + message + ")" + constraints(pod)));
   }
 
   /** The operator's own scheduling constraints on a pod, with the remedies. */
@@ -219,27 +207,66 @@ public final class PodProblems {
             : "");
   }
 
-  private static Optional<PodProblem> waiting(Pod pod) {
+  /** A container that cannot start. Between two attempts, a crashing one is briefly terminated. */
+  static Optional<PodProblem> failing(Pod pod) {
     for (ContainerStatus container : pod.getStatus().getContainerStatuses()) {
-      var state = container.getState() == null ? null : container.getState().getWaiting();
-      if (state != null && WAITING.contains(state.getReason())) {
-        String message = state.getMessage() == null ? "" : ": " + state.getMessage();
-        return Optional.of(
-            new PodProblem(
-                name(pod),
-                Optional.empty(),
-                name(pod) + " " + state.getReason() + message + lastMessage(container)));
+      ContainerState state =
+          Objects.requireNonNullElseGet(container.getState(), ContainerState::new);
+      var waiting = state.getWaiting();
+      var ended = state.getTerminated();
+      if (waiting != null && WAITING.contains(waiting.getReason())) {
+        var last = container.getLastState();
+        String reported = report(last == null ? null : last.getTerminated());
+        // The kubelet's message for a crash only gives the delay of the next attempt.
+        boolean isCrash = waiting.getReason().equals("CrashLoopBackOff") && !reported.isEmpty();
+        String message = isCrash || waiting.getMessage() == null ? "" : ": " + waiting.getMessage();
+        return failure(pod, waiting.getReason() + message + reported);
+      }
+      if (ended != null
+          && Objects.requireNonNullElse(container.getRestartCount(), 0) > 0
+          && !Objects.equals(ended.getExitCode(), 0)
+          && !pod.isMarkedForDeletion()) {
+        return failure(pod, "exited with status " + ended.getExitCode() + report(ended));
       }
     }
     return Optional.empty();
   }
 
+  /** A pod that waits for a Secret or a ConfigMap. Only the kubelet's events name it. */
+  private static Optional<PodProblem> unmounted(KubernetesClient client, Pod pod) {
+    boolean isBeingCreated =
+        pod.getStatus().getContainerStatuses().stream()
+            .map(container ->
+                container.getState() == null ? null : container.getState().getWaiting())
+            .anyMatch(state -> state != null && "ContainerCreating".equals(state.getReason()));
+    if (!isBeingCreated) {
+      return Optional.empty();
+    }
+    return client
+        .events()
+        .v1()
+        .events()
+        .inNamespace(pod.getMetadata().getNamespace())
+        .withField("reason", "FailedMount")
+        .withField("regarding.uid", pod.getMetadata().getUid())
+        .list()
+        .getItems()
+        .stream()
+        .filter(event -> Objects.requireNonNullElse(event.getDeprecatedCount(), 1) >= MOUNTS_MIN)
+        .findFirst()
+        .flatMap(event -> failure(pod, "cannot start: " + event.getNote()));
+  }
+
+  private static Optional<PodProblem> failure(Pod pod, String text) {
+    return Optional.of(
+        new PodProblem(name(pod), Optional.of(Reason.PodsFailing), name(pod) + " " + text));
+  }
+
   /** A process writes why it stops into its termination message. */
-  private static String lastMessage(ContainerStatus container) {
-    var last = container.getLastState() == null ? null : container.getLastState().getTerminated();
-    return last == null || last.getMessage() == null || last.getMessage().isBlank()
+  private static String report(@Nullable ContainerStateTerminated end) {
+    return end == null || end.getMessage() == null || end.getMessage().isBlank()
         ? ""
-        : "; it reported: " + last.getMessage().strip();
+        : "; it reported: " + end.getMessage().strip();
   }
 
   private static String name(Pod pod) {

@@ -17,6 +17,7 @@ import dev.dedalus.operator.decide.Verdict;
 import dev.dedalus.operator.fetch.ClientExposure;
 import dev.dedalus.operator.fetch.Fetch;
 import dev.dedalus.operator.fetch.Fetched;
+import dev.dedalus.operator.fetch.PodProblem;
 import dev.dedalus.operator.fetch.PodZones;
 import dev.dedalus.operator.replicas.Assessment;
 import dev.dedalus.operator.scale.GoalReport;
@@ -90,6 +91,7 @@ public final class ProtocolStatusWriter {
     writeEvents(
         status,
         applied,
+        fetched.problems(),
         action instanceof ReconcileAction.Migrate migrate ? migrate.split() : Optional.empty());
     if (hasChanged(status)) {
       // Not left to the SDK, which would log an error and retry if the protocol is gone by now.
@@ -104,7 +106,7 @@ public final class ProtocolStatusWriter {
    */
   public void commit(ReconcileAction.Commit change) {
     ProtocolStatus status = committed(protocol.getStatus(), change, clock.instant());
-    writeEvents(status, Applied.NOTHING, Optional.empty());
+    writeEvents(status, Applied.NOTHING, List.of(), Optional.empty());
     var _ = replace(protocol, status, context);
   }
 
@@ -213,8 +215,11 @@ public final class ProtocolStatusWriter {
         "internal error in the operator; please report it with the details from its log");
   }
 
-  private void writeEvents(ProtocolStatus status, Applied applied, Optional<String> split) {
-    StatusEvents.of(protocol.getStatus(), status, applied, split)
+  private void writeEvents(
+      ProtocolStatus status, Applied applied, List<PodProblem> problems, Optional<String> split) {
+    StatusEvents.of(protocol.getStatus(), status, applied, split).stream()
+        .map(event -> StatusEvents.withDetails(event, problems))
+        .distinct()
         .forEach(event -> events.write(protocol, event));
   }
 

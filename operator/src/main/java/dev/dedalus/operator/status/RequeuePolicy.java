@@ -31,6 +31,8 @@ public final class RequeuePolicy {
       Set.of(
           Reason.NameTaken.name(),
           Reason.WriteRefused.name(),
+          Reason.PodsRefused.name(),
+          Reason.NoCandidateHost.name(),
           Reason.NodeImageTooOld.name(),
           Reason.MemoryTooSmall.name(),
           Reason.VolumeConflict.name(),

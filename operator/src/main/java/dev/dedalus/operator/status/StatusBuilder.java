@@ -16,7 +16,6 @@ import dev.dedalus.operator.build.Ports;
 import dev.dedalus.operator.decide.Verdict;
 import dev.dedalus.operator.fetch.ClientExposure;
 import dev.dedalus.operator.fetch.PodProblem;
-import dev.dedalus.operator.fetch.PodProblems;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.replicas.Assessment;
 import java.time.Instant;
@@ -32,7 +31,13 @@ import java.util.stream.Stream;
  */
 public final class StatusBuilder {
   private static final Set<Reason> FINAL =
-      Set.of(Reason.NameTaken, Reason.WriteRefused, Reason.NodeImageTooOld, Reason.MemoryTooSmall);
+      Set.of(
+          Reason.NameTaken,
+          Reason.WriteRefused,
+          Reason.NodeImageTooOld,
+          Reason.MemoryTooSmall,
+          Reason.PodsRefused,
+          Reason.NoCandidateHost);
 
   /** Reasons that wait for pods, so their messages include the pods' problems. */
   private static final Set<Reason> OF_PODS =
@@ -60,7 +65,12 @@ public final class StatusBuilder {
   /** Problems that many pods report alike, so the status quotes only the first. */
   private static final Set<Reason> SHARED =
       Set.of(
-          Reason.ServiceBlocked, Reason.StepStuck, Reason.NodeFenced, Reason.BudgetNeedsNewerImage);
+          Reason.NoCandidateHost,
+          Reason.PodsRefused,
+          Reason.ServiceBlocked,
+          Reason.StepStuck,
+          Reason.NodeFenced,
+          Reason.BudgetNeedsNewerImage);
 
   private final StatusInputs inputs;
   private final Conditions conditions;
@@ -329,10 +339,8 @@ public final class StatusBuilder {
 
   /** The pods' problems as the end of a sentence; empty if none is known. */
   private String problems() {
-    List<PodProblem> unnamed =
-        inputs.problems().stream().filter(PodProblem::noHost).skip(PodProblems.SHOWN_MAX).toList();
     return inputs.problems().stream()
-        .filter(problem -> !problem.is(Reason.ShardsUnavailable) && !unnamed.contains(problem))
+        .filter(problem -> !problem.is(Reason.ShardsUnavailable))
         .filter(problem -> !problem.is(Reason.MessagesStalled) && !isRepetition(problem))
         .map(PodProblem::message)
         .reduce((one, other) -> one + "; " + other)
@@ -360,6 +368,13 @@ public final class StatusBuilder {
 
   private void degraded() {
     Optional<Reason> urgent = URGENT.stream().filter(this::hasProblem).findFirst();
+    Optional<String> refusal =
+        inputs
+            .applied()
+            .held()
+            .filter(held -> held.reason() == Reason.PodsRefused)
+            .map(Applied.Held::message)
+            .or(() -> Optional.of(problems(Reason.PodsRefused)).filter(text -> !text.isEmpty()));
     if (urgent.isPresent()) {
       conditions.add(ConditionType.Degraded, true, urgent.get(), problems(urgent.get()));
     } else if (hasProblem(Reason.ShardsUnavailable) && wasComplete()) {
@@ -368,13 +383,20 @@ public final class StatusBuilder {
     } else if (!inputs.applied().conflicts().isEmpty()) {
       String message = String.join("; ", inputs.applied().conflicts());
       conditions.add(ConditionType.Degraded, true, Reason.FieldConflict, message);
-    } else if (inputs.problems().stream().anyMatch(PodProblem::noHost)) {
-      conditions.add(ConditionType.Degraded, true, Reason.NoCandidateHost, late());
+    } else if (refusal.isPresent()) {
+      conditions.add(ConditionType.Degraded, true, Reason.PodsRefused, refusal.get());
+    } else if (hasProblem(Reason.NoCandidateHost)) {
+      long others = inputs.problems().stream().filter(PodProblem::noHost).count() - 1;
+      String more = others == 0 ? "" : "; " + others + " more cannot be scheduled either";
+      Reason reason = Reason.NoCandidateHost;
+      conditions.add(ConditionType.Degraded, true, reason, problems(reason) + more);
     } else if (inputs.running().isPresent()
         && !readiness.isComplete()
         && readiness.current()
         && wasComplete()) {
       conditions.add(ConditionType.Degraded, true, Reason.PodsMissing, late());
+    } else if (hasProblem(Reason.PodsFailing)) {
+      conditions.add(ConditionType.Degraded, true, Reason.PodsFailing, late());
     } else if (hasProblem(Reason.MessagesStalled)) {
       conditions.add(ConditionType.Degraded, true, Reason.MessagesStalled, stall());
     } else if (hasProblem(Reason.QuotaExceeded)) {

@@ -6,12 +6,15 @@ import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.status.MigrationStatus.Stage;
 import dev.dedalus.crds.status.ProtocolStatus;
+import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.apply.ProtocolEvent;
+import dev.dedalus.operator.fetch.PodProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Derives Kubernetes events from a change of status and from corrected drift. */
 final class StatusEvents {
@@ -63,6 +66,17 @@ final class StatusEvents {
               object + " was changed or deleted by another client and has been restored"));
     }
     return events;
+  }
+
+  /** Replaces the short cause in a warning about scheduling with the scheduler's full messages. */
+  static ProtocolEvent withDetails(ProtocolEvent event, List<PodProblem> problems) {
+    List<PodProblem> unscheduled = problems.stream().filter(PodProblem::noHost).toList();
+    if (!event.reason().equals(Reason.NoCandidateHost.name()) || unscheduled.isEmpty()) {
+      return event;
+    }
+    String details =
+        unscheduled.stream().map(PodProblem::details).collect(Collectors.joining("; "));
+    return new ProtocolEvent(true, event.reason(), details);
   }
 
   static boolean startsMigration(ProtocolStatus before, ProtocolStatus after) {

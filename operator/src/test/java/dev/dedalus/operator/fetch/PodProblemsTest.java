@@ -3,11 +3,17 @@ package dev.dedalus.operator.fetch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.FrozenPlans;
 import dev.dedalus.operator.build.NodeStatefulSet;
 import dev.dedalus.operator.build.ObjectLabels;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
@@ -15,6 +21,39 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PodProblemsTest {
+  @Test
+  void aCrashIsDescribedByThePodsOwnError() {
+    ContainerState crash =
+        new ContainerStateBuilder()
+            .withNewTerminated()
+            .withExitCode(1)
+            .withMessage("the key does not match\n")
+            .endTerminated()
+            .build();
+    ContainerState backOff =
+        new ContainerStateBuilder().withNewWaiting("back-off 10s", "CrashLoopBackOff").build();
+    Pod pod = pod(FrozenPlans.sets(FrozenPlans.blueprint("durable")).getLast());
+    ContainerStatus container =
+        new ContainerStatusBuilder()
+            .withRestartCount(1)
+            .withState(backOff)
+            .withLastState(crash)
+            .build();
+    pod.setStatus(new PodStatusBuilder().build());
+    pod.getStatus().getContainerStatuses().add(container);
+
+    assertEquals(
+        Optional.of(
+            new PodProblem(
+                "durable-router-0",
+                Optional.of(Reason.PodsFailing),
+                "durable-router-0 CrashLoopBackOff; it reported: the key does not match")),
+        PodProblems.failing(pod));
+    container.setState(crash);
+    assertEquals(
+        Optional.of("durable-router-0 exited with status 1; it reported: the key does not match"),
+        PodProblems.failing(pod).map(PodProblem::message));
+  }
 
   @Test
   void onlyAPodThatNeedsItsOwnHostSuggestsSharedHosts() {

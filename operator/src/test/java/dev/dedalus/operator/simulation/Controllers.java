@@ -11,11 +11,13 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
+import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.List;
@@ -27,11 +29,18 @@ import java.util.stream.Collectors;
 
 /**
  * A model of the garbage collector, the protection and provisioning of claims, the StatefulSet
- * controller, and evictions.
+ * controller, the scheduler, and evictions.
  *
+ * @param current the template and the revision that all pods of a StatefulSet last had, by its UID
  * @param stopping is told of each pod that stops because of the operator's StatefulSets or budgets
  */
-record Controllers(ObjectStore store, Consumer<Pod> stopping) {
+record Controllers(
+    ObjectStore store,
+    Restrictions restrictions,
+    Map<String, Revision> current,
+    Consumer<Pod> stopping) {
+  record Revision(String name, PodTemplateSpec template) {}
+
   void run() {
     collectGarbage();
     for (StatefulSet set : store.list(StatefulSet.class)) {
@@ -39,6 +48,7 @@ record Controllers(ObjectStore store, Consumer<Pod> stopping) {
         manage(set);
       }
     }
+    store.list(Pod.class).forEach(this::schedule);
     for (PersistentVolumeClaim claim : store.list(PersistentVolumeClaim.class)) {
       Map<String, Quantity> size = claim.getSpec().getResources().getRequests();
       if (claim.getStatus() == null || !size.equals(claim.getStatus().getCapacity())) {
@@ -55,6 +65,27 @@ record Controllers(ObjectStore store, Consumer<Pod> stopping) {
                 .build());
       }
     }
+  }
+
+  private void schedule(Pod pod) {
+    if (pod.getSpec().getNodeName() != null) {
+      return;
+    }
+    long scheduled =
+        store.list(Pod.class).stream().filter(one -> one.getSpec().getNodeName() != null).count();
+    Optional<String> objection = restrictions.objection(pod, scheduled);
+    pod.getSpec().setNodeName(objection.isEmpty() ? "host" : null);
+    pod.getStatus()
+        .setConditions(
+            objection.stream()
+                .map(message ->
+                    new PodConditionBuilder()
+                        .withType("PodScheduled")
+                        .withStatus("False")
+                        .withReason("Unschedulable")
+                        .withMessage(message)
+                        .build())
+                .toList());
   }
 
   private void collectGarbage() {
@@ -101,21 +132,29 @@ record Controllers(ObjectStore store, Consumer<Pod> stopping) {
   private void manage(StatefulSet set) {
     int replicas = set.getSpec().getReplicas();
     String revision = name(set) + "-" + Integer.toHexString(set.getSpec().getTemplate().hashCode());
+    var strategy = set.getSpec().getUpdateStrategy();
+    var rolling = strategy.getRollingUpdate();
+    boolean mayUpdate = strategy.getType().equals("RollingUpdate");
+    Revision newest = new Revision(revision, set.getSpec().getTemplate());
+    Revision old = current.computeIfAbsent(set.getMetadata().getUid(), _ -> newest);
+    // As in Kubernetes, a pod below the partition is created from the old template.
+    int partition = rolling == null ? 0 : rolling.getPartition();
     for (int ordinal = 0; ordinal < replicas; ordinal++) {
-      create(set, name(set) + "-" + ordinal, revision);
+      create(set, name(set) + "-" + ordinal, ordinal < partition ? old : newest);
     }
-    var rolling = set.getSpec().getUpdateStrategy().getRollingUpdate();
-    boolean mayUpdate = true;
     for (Pod pod : podsOf(set).reversed()) {
       own(set, pod);
-      boolean isOutdated =
-          !hasRevision(pod, revision)
-              && (rolling == null || ordinal(pod) >= rolling.getPartition());
+      // The controller does not go past a pod that it has failed to create.
+      mayUpdate &= podsOf(set).size() >= replicas;
+      boolean isOutdated = !hasRevision(pod, revision) && ordinal(pod) >= partition;
       if (ordinal(pod) >= replicas || (isOutdated && mayUpdate)) {
         stopping.accept(pod);
         store.remove(pod);
       }
-      mayUpdate &= !isOutdated && Readiness.isPodReady(pod);
+      mayUpdate &= ordinal(pod) >= replicas || (!isOutdated && Readiness.isPodReady(pod));
+    }
+    if (podsOf(set).stream().filter(pod -> hasRevision(pod, revision)).count() == replicas) {
+      current.put(set.getMetadata().getUid(), newest);
     }
     report(set, revision);
   }
@@ -142,22 +181,21 @@ record Controllers(ObjectStore store, Consumer<Pod> stopping) {
     return revision.equals(pod.getMetadata().getLabels().get(ObjectLabels.REVISION));
   }
 
-  private void create(StatefulSet set, String name, String revision) {
+  private void create(StatefulSet set, String name, Revision revision) {
     if (store.find(Pod.class, name).isPresent()) {
       return;
     }
-    PodTemplateSpec template = set.getSpec().getTemplate();
+    PodTemplateSpec template = revision.template();
     String namespace = set.getMetadata().getNamespace();
     PodBuilder pod =
         new PodBuilder()
             .withNewMetadataLike(template.getMetadata())
             .withName(name)
             .withNamespace(namespace)
-            .addToLabels(ObjectLabels.REVISION, revision)
+            .addToLabels(ObjectLabels.REVISION, revision.name())
             .addToLabels("statefulset.kubernetes.io/pod-name", name)
             .endMetadata()
             .withNewSpecLike(template.getSpec())
-            .withNodeName("host")
             .endSpec()
             .withNewStatus()
             .withPhase("Pending")
@@ -185,7 +223,13 @@ record Controllers(ObjectStore store, Consumer<Pod> stopping) {
           .endVolume()
           .endSpec();
     }
-    store.put(pod.build());
+    restrictions
+        .refusal(pod.build())
+        .ifPresentOrElse(
+            message ->
+                restrictions.failures.put(
+                    set.getMetadata().getUid(), new EventBuilder().withNote(message).build()),
+            () -> store.put(pod.build()));
   }
 
   /** Adopts a pod, and applies the retention policy to its claim. */

@@ -11,7 +11,11 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -35,6 +39,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -43,7 +48,7 @@ import java.util.stream.Stream;
 
 /** Serves the reconciler's client and informers from an {@link ObjectStore}, without a network. */
 final class InMemoryApi {
-  /** Other kinds, such as events, are accepted and dropped. */
+  /** Other kinds are accepted and dropped. */
   private static final Map<String, Class<? extends HasMetadata>> KINDS =
       Stream.concat(
               OwnedKinds.ALL.stream(),
@@ -65,10 +70,15 @@ final class InMemoryApi {
   /** Protocols that the operator's informer lists, but that are not simulated. */
   final List<ProtocolResource> otherProtocols = new ArrayList<>();
 
+  /** The events that the operator has written. */
+  final List<Event> events = new ArrayList<>();
+
   private final ObjectStore store;
+  private final Restrictions restrictions;
 
   @SuppressWarnings("unchecked") // a proxy has no type arguments
-  InMemoryApi(ObjectStore store) {
+  InMemoryApi(ObjectStore store, Restrictions restrictions) {
+    this.restrictions = restrictions;
     this.store = store;
     Config config = new ConfigBuilder(Config.empty()).withMasterUrl("http://localhost").build();
     client =
@@ -131,17 +141,26 @@ final class InMemoryApi {
         kind == null || path.length == 1
             ? Optional.empty()
             : store.find(kind, path[1]).map(one -> one);
+    String query = Objects.toString(request.uri().getQuery(), "");
     if (request.method().equals("GET")) {
       return Response.of(
-          request,
-          path.length > 1
-              ? found
-              : Optional.of(Map.of("items", kind == null ? List.of() : store.list(kind))));
+          request, path.length > 1 ? found : Optional.of(Map.of("items", list(path[0], query))));
+    }
+    Optional<String> refusal = refusal(path[0], request);
+    if (refusal.isPresent()) {
+      Status status = new StatusBuilder().withCode(403).withMessage(refusal.get()).build();
+      return new Response(request, 403, ObjectStore.JSON.asJson(status));
+    }
+    if (query.contains("dryRun")) {
+      return new Response(request, 201, request.bodyString());
     }
     if (writesLeft-- <= 0) {
       throw new KubernetesClientException("the operator has crashed");
     }
     ObjectNode body = ObjectStore.JSON.unmarshal(request.bodyString(), ObjectNode.class);
+    if (path[0].equals("events")) {
+      events.add(ObjectStore.JSON.convertValue(body, Event.class));
+    }
     if (kind == null) {
       return Response.of(request, Optional.of(body));
     }
@@ -159,6 +178,34 @@ final class InMemoryApi {
           }
           default -> Optional.of(store.put(ObjectStore.JSON.convertValue(body, kind)));
         });
+  }
+
+  private List<?> list(String plural, String query) {
+    if (plural.equals("events")) {
+      return restrictions.failures.entrySet().stream()
+          .filter(one -> query.matches(".*regarding.uid=" + one.getKey() + "(,.*)?"))
+          .map(Map.Entry::getValue)
+          .toList();
+    }
+    Class<? extends HasMetadata> kind = KINDS.get(plural);
+    return kind == null
+        ? List.of()
+        : store.list(kind).stream()
+            .filter(one ->
+                !query.contains("metadata.name=") || query.endsWith("=" + ObjectStore.name(one)))
+            .toList();
+  }
+
+  private Optional<String> refusal(String plural, StandardHttpRequest request) {
+    if (plural.equals("pods") && request.method().equals("POST")) {
+      return restrictions.refusal(ObjectStore.JSON.unmarshal(request.bodyString(), Pod.class));
+    }
+    if (!plural.equals("persistentvolumeclaims")) {
+      return Optional.empty();
+    }
+    JsonNode patch = ObjectStore.JSON.unmarshal(request.bodyString(), ObjectNode.class);
+    return Optional.ofNullable(patch.at("/spec/resources/requests/storage").textValue())
+        .flatMap(size -> restrictions.refusal(new Quantity(size)));
   }
 
   private Object delete(HasMetadata object, JsonNode options) {

@@ -155,7 +155,15 @@ final class ObjectStore {
 
   private static ObjectNode fields(JsonNode applied) {
     ObjectNode fields = JsonNodeFactory.instance.objectNode();
-    applied.forEachEntry((name, value) -> fields.set("f:" + name, fields(value)));
+    applied.forEachEntry((name, value) ->
+        fields.set("f:" + name, name.matches("containers|env") ? byName(value) : fields(value)));
+    return fields;
+  }
+
+  /** The SDK adds empty values to variables, and relies on these entries to remove them again. */
+  private static ObjectNode byName(JsonNode list) {
+    ObjectNode fields = JsonNodeFactory.instance.objectNode();
+    list.forEach(item -> fields.set("k:{\"name\":" + item.get("name") + "}", fields(item)));
     return fields;
   }
 

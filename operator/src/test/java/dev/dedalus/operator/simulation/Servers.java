@@ -43,6 +43,9 @@ final class Servers implements StateTransfer {
   /** Since when each isolated host has been cut off. */
   final Map<String, Instant> isolated = new TreeMap<>();
 
+  /** The names of the pods whose process does not run. */
+  final Set<String> crashed = new HashSet<>();
+
   long memoryNeededBytes;
 
   private final ObjectStore store;
@@ -67,6 +70,9 @@ final class Servers implements StateTransfer {
 
   /** Starts pods, replicates, and acknowledges a write if the service can. */
   void run() {
+    store.list(Pod.class).stream()
+        .filter(pod -> crashed.contains(name(pod)))
+        .forEach(pod -> pod.getStatus().setPhase("Pending"));
     store.list(Pod.class).stream()
         .filter(pod -> canRun(pod) && !Release.BROKEN.runs(pod))
         .forEach(this::start);
@@ -118,7 +124,9 @@ final class Servers implements StateTransfer {
   }
 
   private boolean canRun(Pod pod) {
-    return isRunning(pod) || store.find(ConfigMap.class, mounted(pod, "plan")).isPresent();
+    return pod.getSpec().getNodeName() != null
+        && !crashed.contains(name(pod))
+        && (isRunning(pod) || store.find(ConfigMap.class, mounted(pod, "plan")).isPresent());
   }
 
   private void start(Pod pod) {

@@ -29,7 +29,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -39,6 +41,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -74,14 +77,19 @@ final class SimulatedCluster {
   private Instant now = Instant.parse("2027-01-01T00:00:00Z");
   private final InstantSource clock = () -> now;
   final ObjectStore store = new ObjectStore(clock);
-  final Controllers controllers = new Controllers(store, this::checkStop);
+  final Restrictions restrictions = new Restrictions();
+  final Controllers controllers =
+      new Controllers(store, restrictions, new HashMap<>(), this::checkStop);
   final Servers servers;
   final SimulatedLoad load = new SimulatedLoad();
 
   /** The reconciles after which {@code Ready} was not true. */
   int unreadyReconciles;
 
-  private final InMemoryApi api = new InMemoryApi(store);
+  /** Whether every step checks that clients get answers. */
+  boolean mustServe;
+
+  private final InMemoryApi api = new InMemoryApi(store, restrictions);
   private final Deque<Runnable> background = new ArrayDeque<>();
   private final Set<String> releasedClaims = new HashSet<>();
   private final Set<String> deletedAfterStop = new HashSet<>();
@@ -182,6 +190,35 @@ final class SimulatedCluster {
   /** Merges YAML into the spec. */
   void edit(String fields) {
     store.merge(protocol(), JsonNodeFactory.instance.objectNode().set("spec", yaml(fields)));
+  }
+
+  /** Replaces the whole spec. */
+  void replaceSpec(JsonNode spec) {
+    edit("null");
+    store.merge(protocol(), JsonNodeFactory.instance.objectNode().set("spec", spec));
+  }
+
+  /** Whether a router is ready, and the servers have every acknowledged write. */
+  boolean serves() {
+    return servers.isReadable()
+        && store.list(Pod.class).stream()
+            .anyMatch(pod -> name(pod).contains("router") && Readiness.isPodReady(pod));
+  }
+
+  /** The notes of the events with a reason. */
+  List<String> events(String reason) {
+    return api.events.stream()
+        .filter(one -> one.getReason().equals(reason))
+        .map(Event::getNote)
+        .toList();
+  }
+
+  /** The notes of the warnings with a reason. */
+  List<String> warnings(Reason reason) {
+    return api.events.stream()
+        .filter(one -> one.getType().equals("Warning") && one.getReason().equals(reason.name()))
+        .map(Event::getNote)
+        .toList();
   }
 
   private static JsonNode yaml(String text) {
@@ -290,6 +327,7 @@ final class SimulatedCluster {
       now = now.plus(STEP);
       reconcile();
       runWithoutOperator();
+      assertTrue(!mustServe || serves(), "clients get no answer");
       misleadingSteps =
           condition(ConditionType.Ready).isPresent() && !servers.isReadable()
               ? misleadingSteps + 1

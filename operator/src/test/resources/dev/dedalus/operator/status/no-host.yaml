@@ -33,8 +33,7 @@ conditions:
   observedGeneration: 2
   lastTransitionTime: "2026-01-01T00:01:00Z"
   reason: "NoCandidateHost"
-  message: "0 of 2 pods are ready; waiting for small-router, small-server-0: small-a-0-0\
-    \ finds no host (0/2 ..)"
+  message: "small-a-0-0 finds no host (0/2 ..)"
 - type: "Paused"
   status: "False"
   observedGeneration: 2

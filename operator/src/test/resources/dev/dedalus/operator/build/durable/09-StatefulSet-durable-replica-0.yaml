@@ -198,6 +198,8 @@ spec:
                 path: "mode"
               name: "durable-tls-replica-0"
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: "RollingUpdate"
   volumeClaimTemplates:
   - apiVersion: "v1"

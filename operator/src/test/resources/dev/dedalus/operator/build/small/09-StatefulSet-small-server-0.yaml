@@ -178,4 +178,6 @@ spec:
                 path: "mode"
               name: "small-tls-server-0"
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: "RollingUpdate"

@@ -178,4 +178,6 @@ spec:
                 path: "mode"
               name: "split-tls-leader-0"
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: "RollingUpdate"

@@ -150,4 +150,6 @@ spec:
                 path: "mode"
               name: "split-tls-router"
   updateStrategy:
+    rollingUpdate:
+      partition: 0
     type: "RollingUpdate"
