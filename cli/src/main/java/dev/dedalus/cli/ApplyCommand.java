@@ -8,7 +8,7 @@ import dev.dedalus.cli.running.LastMigration;
 import dev.dedalus.cli.running.NextPlan;
 import dev.dedalus.cli.running.RunningProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
-import dev.dedalus.cli.running.StoredShards;
+import dev.dedalus.cli.running.StoredData;
 import dev.dedalus.cli.table.PlanTable;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
@@ -140,8 +140,9 @@ final class ApplyCommand implements Callable<Integer> {
     return running
         .find(inputs.name())
         .flatMap(protocol -> protocol.reach().plan())
-        .map(plan -> StoredShards.afterPlan(inputs.logged(), plan))
-        .orElseGet(inputs::logged);
+        .map(StoredData::of)
+        .orElse(StoredData.NONE)
+        .adapt(inputs);
   }
 
   private void print(String name, Plan plan, LastMigration timeline, String text) {

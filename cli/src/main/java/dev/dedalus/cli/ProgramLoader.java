@@ -7,6 +7,8 @@ import dev.dedalus.certificate.CertificateChecker;
 import dev.dedalus.cli.input.InputReader;
 import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.input.TextFile;
+import dev.dedalus.cli.running.PostponedUpgrade;
+import dev.dedalus.cli.running.StoredData;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
@@ -21,6 +23,7 @@ import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
+import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.syntax.DiagnosticJson;
 import dev.dedalus.syntax.DiagnosticText;
 import dev.dedalus.syntax.Finding;
@@ -97,43 +100,82 @@ final class ProgramLoader {
    */
   Optional<Prepared> prepare(PlanOptions choice, UnaryOperator<Inputs> change)
       throws CommandException {
-    return explainable(choice, change).filter(Prepared::isEnough);
+    return explainable(choice, change, StoredData.NONE).filter(Prepared::isEnough);
+  }
+
+  /**
+   * Reads and plans the program for stored data. If the data cannot be upgraded, prints a warning
+   * and returns its own plan.
+   */
+  Optional<Prepared> resume(PlanOptions choice, StoredData data) throws CommandException {
+    return explainable(choice, data::adapt, data).filter(Prepared::isEnough);
   }
 
   /**
    * Reads and plans the program. If the goals are unreachable, prints why and uses the best plan.
    */
   Optional<Prepared> explainable(PlanOptions choice) throws CommandException {
-    return explainable(choice, inputs -> inputs);
+    return explainable(choice, inputs -> inputs, StoredData.NONE);
   }
 
-  private Optional<Prepared> explainable(PlanOptions choice, UnaryOperator<Inputs> change)
-      throws CommandException {
+  private Optional<Prepared> explainable(
+      PlanOptions choice, UnaryOperator<Inputs> change, StoredData data) throws CommandException {
     SourceText text = TextFile.read(source.file());
     Optional<Plan> stored = StoredPlan.read(text);
     if (stored.isPresent()) {
       choice.requireNone(source.file());
-      StoredPlan.warn(stored.get(), terminal);
-      return stored.map(plan ->
-          new Prepared(
-              StoredPlan.inputs(plan),
-              plan,
-              true,
-              Optional.empty(),
-              Optional.of(ProgramTexts.of(plan.program())),
-              Optional.empty()));
+      return stored.map(plan -> unchanged(plan, Optional.empty()));
     }
     ReadResult reading = InputReader.read(text, source.parameters());
     Optional<MachineProfile> profile = source.profile();
-    Optional<Inputs> inputs =
-        accept(reading).map(change).map(read -> read.on(profile.orElse(read.profile())));
-    if (inputs.isEmpty()) {
-      return Optional.empty();
+    Optional<PostponedUpgrade> upgrade =
+        data.plan().map(_ -> new PostponedUpgrade(data, reading, source.parameters()));
+    Optional<String> warning = upgrade.flatMap(PostponedUpgrade::forRemovedForm);
+    if (warning.isEmpty()) {
+      Optional<Inputs> inputs =
+          accept(reading).map(change).map(read -> read.on(profile.orElse(read.profile())));
+      if (inputs.isEmpty()) {
+        return Optional.empty();
+      }
+      PlanningOutcome planning = plan(reading, inputs.get(), choice);
+      // Refused steps are the user's own input, and so an ordinary error.
+      if (choice.steps().isEmpty() || planning.findings().isEmpty()) {
+        warning = upgrade.flatMap(one -> one.after(inputs.get(), planning));
+      }
+      if (warning.isEmpty()) {
+        return planned(reading, inputs.get(), planning);
+      }
     }
-    PlanningOutcome planning = plan(reading, inputs.get(), choice);
+    terminal.errors().print(warning.get());
+    return data.plan().map(plan -> unchanged(plan, reading.manifest().map(Manifest::protocol)));
+  }
+
+  /** Prepares a stored plan, with the name and the other settings of a manifest if there is one. */
+  private Prepared unchanged(Plan plan, Optional<DedalusProtocol> manifest) {
+    StoredPlan.warn(plan, terminal);
+    return new Prepared(
+        manifest
+            .map(one -> StoredPlan.inputs(one.metadata().name(), plan))
+            .orElseGet(() -> StoredPlan.inputs(plan)),
+        plan,
+        true,
+        Optional.empty(),
+        Optional.of(ProgramTexts.of(plan.program())),
+        manifest);
+  }
+
+  private Optional<Prepared> planned(ReadResult reading, Inputs read, PlanningOutcome planning) {
     report(planning.findings());
+    ShardBounds shards = read.goals().shards();
+    if (!planning.findings().isEmpty()
+        && read.goals().throughputPerSecond().isPresent()
+        && shards.min() == shards.max()
+        && shards.max() < ShardBounds.ANY.max()) {
+      terminal
+          .errors()
+          .println("note: the number of shards stays at " + shards.min() + " until a goal changes");
+    }
     planning.plan().ifPresent(plan -> StoredPlan.warn(plan, terminal));
-    Inputs read = inputs.get();
     return planning
         .plan()
         .map(plan ->

@@ -11,14 +11,13 @@ import dev.dedalus.cli.running.MigratableProtocol;
 import dev.dedalus.cli.running.OldProcesses;
 import dev.dedalus.cli.running.RouterAccess;
 import dev.dedalus.cli.running.RunningProtocols;
-import dev.dedalus.cli.running.StoredShards;
+import dev.dedalus.cli.running.StoredData;
 import dev.dedalus.cli.table.BenchTable;
 import dev.dedalus.cli.table.PlanTable;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
-import dev.dedalus.inputs.Inputs;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.router.access.ClientPortFiles;
 import java.net.InetAddress;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,7 +66,9 @@ import picocli.CommandLine.Option;
           + " failure. Only you can access the directories and the plan file that the command"
           + " creates, but an existing directory keeps its permissions. If the goals or the program"
           + " have changed, the command migrates the data. If that would lose rows, it names the"
-          + " relations, and --discard allows the loss.",
+          + " relations, and --discard allows the loss. Data of an earlier version migrates to the"
+          + " current library, with the same number of shards. If that is impossible, its stored"
+          + " plan runs, and a warning says what to do.",
       "",
       "Load: With --load, the first quarter of the time, at most 3 s, is warm-up. The option"
           + " cannot be combined with TLS or access rules.",
@@ -174,17 +174,22 @@ final class RunCommand implements Callable<Integer> {
           "--load connects without TLS and credentials; use dedalus bench with --tls-cert or --access");
     }
     Optional<ProgramLoader.Prepared> prepared =
-        restore.isPresent() ? loadAndRestore(restore.get()) : load(this::forData);
+        restore.isPresent() ? loadAndRestore(restore.get()) : load();
     return prepared.isEmpty()
         ? ExitStatus.WRONG_INPUT
         : run(prepared.get(), new RouterAccess(address, prepared.get().origins(), files));
   }
 
-  private Optional<ProgramLoader.Prepared> load(UnaryOperator<Inputs> adapt)
-      throws CommandException {
+  private Optional<ProgramLoader.Prepared> load() throws CommandException {
+    return data.isEmpty()
+        ? new ProgramLoader(terminal, source, output).prepare(choice)
+        : load(StoredData.of(new DataDirectory(data.get())));
+  }
+
+  private Optional<ProgramLoader.Prepared> load(StoredData stored) throws CommandException {
     Optional<ProgramLoader.Prepared> prepared =
-        new ProgramLoader(terminal, source, output).prepare(choice, adapt);
-    if (data.isPresent() && prepared.isPresent() && !prepared.get().plan().program().durable()) {
+        new ProgramLoader(terminal, source, output).resume(choice, stored);
+    if (prepared.isPresent() && !prepared.get().plan().program().durable()) {
       throw CommandException.usage(
           source.file() + " is a plan without WALs; --data needs one with durability.mode Log");
     }
@@ -194,21 +199,13 @@ final class RunCommand implements Callable<Integer> {
   private Optional<ProgramLoader.Prepared> loadAndRestore(String location) throws CommandException {
     try (BackupSource backup = BackupSource.of(location, terminal)) {
       OldProcesses.requireStopped(backup, running, terminal);
-      Optional<ProgramLoader.Prepared> prepared =
-          load(inputs -> StoredShards.afterBackup(inputs.logged(), backup));
+      Optional<ProgramLoader.Prepared> prepared = load(StoredData.of(backup));
       if (prepared.isPresent()) {
         new DataDirectory(data.orElseThrow())
             .restore(backup, prepared.get().plan(), prepared.get().discarding(others), terminal);
       }
       return prepared;
     }
-  }
-
-  /** Adapts the inputs to the data that the protocol starts with. */
-  private Inputs forData(Inputs inputs) {
-    return data.isEmpty()
-        ? inputs
-        : StoredShards.afterPlan(inputs.logged(), new DataDirectory(data.get()).planFile());
   }
 
   private int run(ProgramLoader.Prepared prepared, RouterAccess access) throws CommandException {

@@ -44,7 +44,11 @@ public final class StoredPlan {
 
   /** What a plan was made for. */
   public static Inputs inputs(Plan plan) {
-    String name = plan.program().source().name();
+    return inputs(plan.program().source().name(), plan);
+  }
+
+  /** The same for a protocol whose name may differ from its program's. */
+  public static Inputs inputs(String name, Plan plan) {
     return new Inputs(name, plan.program(), plan.workload(), plan.goals());
   }
 

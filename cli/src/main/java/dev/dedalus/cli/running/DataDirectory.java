@@ -120,17 +120,26 @@ public final class DataDirectory {
     return new DeploymentMark(folder).read().isPresent() ? all : List.of();
   }
 
-  /** Refuses a migration that would pass a lost node's state on as an intact one. */
-  private void requireNoLoss(Plan stored) throws IOException, CommandException {
+  /** Returns a node of the recorded plan that has lost its state and has not recovered. */
+  Optional<String> lostNode(Plan stored) throws IOException {
     for (String name : started(stored)) {
       StoredNode node = new StoredNode(nodes().resolve(name));
       if (!node.hasWal() || node.recordedLoss().isPresent()) {
-        throw CommandException.input(
-            ("cannot migrate %s to another plan, because %s has lost its durable state and has not"
-                    + " recovered. Run the recorded plan %s on this directory until all nodes are"
-                    + " ready, and try again.")
-                .formatted(folder, name, folder.resolve(PLAN)));
+        return Optional.of(name);
       }
+    }
+    return Optional.empty();
+  }
+
+  /** Refuses a migration that would pass a lost node's state on as an intact one. */
+  private void requireNoLoss(Plan stored) throws IOException, CommandException {
+    Optional<String> lost = lostNode(stored);
+    if (lost.isPresent()) {
+      throw CommandException.input(
+          ("cannot migrate %s to another plan, because %s has lost its durable state and has not"
+                  + " recovered. Run the recorded plan %s on this directory until all nodes are"
+                  + " ready, and try again.")
+              .formatted(folder, lost.get(), folder.resolve(PLAN)));
     }
   }
 
@@ -365,5 +374,11 @@ public final class DataDirectory {
     }
     disk.rename(HALF, PLAN);
     disk.force();
+  }
+
+  /** Returns the path of the directory. */
+  @Override
+  public String toString() {
+    return folder.toString();
   }
 }

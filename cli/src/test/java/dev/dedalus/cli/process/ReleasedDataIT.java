@@ -1,9 +1,15 @@
 package dev.dedalus.cli.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
+import dev.dedalus.cli.input.InputReader;
+import dev.dedalus.inputs.Inputs;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.search.Planner;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,17 +33,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Data directories and backups that commit c7210f8 wrote open with every key. Each was written by
- * running the sample of its name, sending one request for each key, taking the backup and killing
- * all processes. The files must never be regenerated.
+ * The data directories and backups that the releases wrote for library programs open with every
+ * key. The files must never be regenerated.
  *
- * <p>Commit abb0351 wrote the files in the directory {@code 3} in the same way, with 100 keys and
- * the number of shards in their names. If the program survives a failure, one replica was frozen
- * after 50 keys. It lags in the data directory, and the backup omits it.
+ * <p>The directory of a recording is its library revision, and its name ends with its number of
+ * shards. Revisions 1 to 6 come from the commands of the commits c7210f8, 6b98201, abb0351,
+ * aa1b089, a7cf218 and 6277b9f4. Each command ran its own sample with {@code --base}, with a
+ * sharding step, or with the best plan, and got one request for each of 100 keys. If the program
+ * survives a failure, one replica was frozen after 50 keys, so it lags in the data directory. Then
+ * all processes were frozen, and the directory was copied. The backup was taken after they had
+ * resumed, while clients wrote another key.
+ *
+ * <p>Two sets differ. The backups of revision 3 omit the frozen replica. The recordings without a
+ * directory are of revision 1, and have more keys and no frozen replica.
  */
 @Timeout(900)
 @Tag("slow-storage")
@@ -43,88 +57,196 @@ class ReleasedDataIT {
   static final Path FILES =
       CliProcess.ROOT.resolve("cli/src/test/resources/dev/dedalus/cli/process/released");
 
+  private static final String RECORDINGS =
+      """
+      kv lock log twopc 1/chain-1 1/quorum-write-1
+      2/chain-1 2/kv-1 2/lock-1 2/log-1 2/quorum-write-1 2/twopc-1
+      3/chain-1 3/chain-4 3/kv-1 3/kv-4 3/lock-1 3/log-1 3/quorum-write-1 3/raft-1 3/raft-4
+      3/sharded-lock-1 3/sharded-lock-4 3/twopc-1
+      4/kv-4 4/lock-1 4/log-1 4/raft-4 4/sharded-lock-1 4/store-4
+      5/kv-1 5/lock-1 5/log-1 5/queue-4 5/raft-1 5/sharded-lock-1 5/store-1 5/twopc-1
+      6/chain-4 6/kv-1 6/kv-4 6/lock-1 6/log-1 6/queue-1 6/quorum-write-1 6/raft-4
+      6/sharded-lock-4 6/store-1 6/store-4 6/twopc-1
+      """;
+  private static final String POSTPONED = "runs its stored plan";
+  private static final Pattern COMPARED = Pattern.compile(": ([\\d,]+) rows compared");
+
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path work = Path.of("");
 
-  /** A library program, with the request that reads key N and the text that its reply contains. */
-  enum Store {
-    KV(5_000, "get", "{\"key\":\"k%d\"}"),
-    LOCK(300, "acquire", "{\"lock\":\"k%d\",\"seconds\":1}"),
-    LOG(300, "read", "{\"offset\":%d}"),
-    TWOPC(300, "balance", "{\"account\":\"k%d\"}"),
-    QUORUM_WRITE(100, "get", "{\"item\":\"k%d\"}");
-
-    private final int keys;
-    private final String request;
-    private final String body;
-
-    Store(int keys, String request, String body) {
-      this.keys = keys;
-      this.request = request;
-      this.body = body;
-    }
-
-    String expected(int key) {
-      return switch (this) {
-        case KV -> "\"v" + key + "\"";
-        case LOCK -> "\"busy\"";
-        case LOG, QUORUM_WRITE ->
-            '"'
-                + Base64.getEncoder().encodeToString(("v" + key).getBytes(StandardCharsets.UTF_8))
-                + '"';
-        case TWOPC -> ":" + (key + 1) + "}";
-      };
-    }
-
-    String program() {
-      return name().toLowerCase(Locale.ROOT);
+  /** A data directory and a backup, by their path without its ending. */
+  record Recording(String name, int revision, String program, int shards, int keys) {
+    static Recording of(String name) {
+      int slash = name.indexOf('/');
+      if (slash < 0) {
+        return new Recording(name, 1, name, 1, name.equals("kv") ? 5_000 : 300);
+      }
+      int dash = name.lastIndexOf('-');
+      return new Recording(
+          name,
+          Integer.parseInt(name.substring(0, slash)),
+          name.substring(slash + 1, dash),
+          Integer.parseInt(name.substring(dash + 1)),
+          100);
     }
 
     String sample() {
-      return "crds/samples/" + program() + ".yaml";
+      return "crds/samples/" + program + ".yaml";
+    }
+
+    String backup() {
+      return FILES.resolve(name + ".backup").toString();
+    }
+
+    boolean hasLog() {
+      return !List.of("chain", "quorum-write", "twopc").contains(program);
+    }
+
+    boolean hasLaggingLog() {
+      return hasLog() && name.contains("/");
+    }
+
+    Read read(int key) {
+      String value = "\"v" + key + '"';
+      String bytes =
+          '"'
+              + Base64.getEncoder().encodeToString(("v" + key).getBytes(StandardCharsets.UTF_8))
+              + '"';
+      return switch (program) {
+        case "kv", "raft", "chain" -> new Read("get", "{'key':'k%d'}", value);
+        case "lock", "sharded-lock" ->
+            new Read("acquire", "{'lock':'k%d','seconds':1}", "\"busy\"");
+        case "log" -> new Read("read", "{'offset':%d}", bytes);
+        case "quorum-write" -> new Read("get", "{'item':'k%d'}", bytes);
+        case "queue" -> new Read("take", "{'queue':'k%d','timeout':3600000}", value);
+        case "store" -> new Read("get", "{'bucket':'k%d','key':'k'}", value);
+        case "twopc" -> new Read("balance", "{'account':'k%d'}", ":" + (key + 1) + "}");
+        default -> throw new AssertionError(program);
+      };
+    }
+
+    @Override
+    public String toString() {
+      return name;
     }
   }
 
+  /** A request for one key, and a text that its reply contains. */
+  record Read(String request, String body, String expected) {}
+
+  /** Returns all recordings, or those that the pattern {@code -Dreleased.only} finds. */
+  static Stream<Recording> recordings() {
+    return Pattern.compile("\\s+")
+        .splitAsStream(RECORDINGS)
+        .filter(Pattern.compile(System.getProperty("released.only", "")).asPredicate())
+        .map(Recording::of);
+  }
+
   @ParameterizedTest
-  @EnumSource(names = "QUORUM_WRITE", mode = EnumSource.Mode.EXCLUDE)
-  void aDataDirectoryMigratesToTheLatestRevision(Store store) throws Exception {
-    String data = unpack(store);
+  @MethodSource("recordings")
+  void aDataDirectoryMigratesToTheLatestRevision(Recording recording) throws Exception {
+    String data = unpack(recording);
     Outcome verified = InProcess.run(temporary, "log", "verify", data);
     assertEquals(0, verified.status(), verified.toString());
-    try (Running running = Running.start(temporary, "--data", data, store.sample())) {
-      requireEveryKey(running, store);
-      assertTrue(running.command().errors().contains("library revision has changed"));
+    Plan stored = plan();
+
+    try (Running running = Running.start(temporary, "--data", data, "--base", recording.sample())) {
+      requireLatestRevision(running, recording);
+      String errors = running.command().errors();
+      if (recording.hasLaggingLog() && !stored.programText().equals(plan().programText())) {
+        assertTrue(errors.contains("until the replicas agree"), errors);
+      }
+    }
+  }
+
+  /** The manifest has the recorded pod limit, which is too low for some of the latest programs. */
+  @ParameterizedTest
+  @MethodSource("recordings")
+  void aDataDirectoryOpensWithAManifestThatNamesItsRevision(Recording recording) throws Exception {
+    String data = unpack(recording);
+    Plan stored = plan();
+    int pods = stored.goals().maxPods().orElseThrow();
+    String manifest = manifest(recording, pods);
+    boolean fits = latestProgram(recording).placement().nodes().size() < pods;
+
+    try (Running running = Running.start(temporary, "--data", data, manifest)) {
+      if (fits) {
+        requireLatestRevision(running, recording);
+      } else {
+        String errors = running.command().errors();
+        assertTrue(errors.contains(POSTPONED) && errors.contains("maxPods"), errors);
+        assertEquals(stored.hash(), plan().hash());
+        requireEveryKey(running, recording);
+      }
     }
   }
 
   @ParameterizedTest
-  @EnumSource(names = "QUORUM_WRITE", mode = EnumSource.Mode.EXCLUDE)
-  void aDataDirectoryRunsItsOwnPlanAndAdoptsTheLatestRevisionLive(Store store) throws Exception {
-    String data = unpack(store);
-    String plan = Files.copy(Path.of(data, "plan.json"), work.resolve("plan.json")).toString();
-    try (Running running = Running.start(temporary, "--data", data, plan)) {
-      requireEveryKey(running, store);
-      CliProcess applied = CliProcess.run(temporary, "apply", store.sample());
+  @MethodSource("recordings")
+  void aBackupRestores(Recording recording) throws Exception {
+    String[] arguments = {
+      "--data", work + "/data", "--restore", recording.backup(), "--base", recording.sample()
+    };
+    try (Running running = Running.start(temporary, arguments)) {
+      requireLatestRevision(running, recording);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kv", "lock", "log", "twopc", "2/kv-1", "4/lock-1", "6/sharded-lock-4"})
+  void aDataDirectoryRunsItsOwnPlanAndAdoptsTheLatestRevisionLive(String name) throws Exception {
+    Recording recording = Recording.of(name);
+    String data = unpack(recording);
+    String manifest = manifest(recording, plan().goals().maxPods().orElseThrow());
+    String own = Files.copy(Path.of(data, "plan.json"), work.resolve("plan.json")).toString();
+    try (Running running = Running.start(temporary, "--data", data, own)) {
+      requireEveryKey(running, recording);
+
+      CliProcess applied = CliProcess.run(temporary, "apply", manifest);
+
       assertEquals(0, applied.status(), applied + running.command().errors());
-      requireEveryKey(running, store);
+      requireLatestRevision(running, recording);
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(names = "QUORUM_WRITE", mode = EnumSource.Mode.EXCLUDE)
-  void aBackupRestores(Store store) throws Exception {
-    String backup = FILES.resolve(store.program() + ".backup").toString();
-    String data = work.resolve("data").toString();
-    try (Running running =
-        Running.start(temporary, "--data", data, "--restore", backup, store.sample())) {
-      requireEveryKey(running, store);
+  @Test
+  void aNodeThatHasLostItsDataRecoversBeforeTheUpgrade() throws Exception {
+    Recording recording = Recording.of("5/store-1");
+    String data = unpack(recording);
+    String stored = plan().hash();
+    Files.move(Path.of(data, "nodes/server-2-0"), work.resolve("lost"));
+    String manifest = manifest(recording, plan().goals().maxPods().orElseThrow());
+
+    try (Running running = Running.start(temporary, "--data", data, manifest)) {
+      String errors = running.command().errors();
+      assertTrue(errors.contains(POSTPONED) && errors.contains("server-2-0 has lost"), errors);
+      assertEquals(stored, plan().hash());
+      requireEveryKey(running, recording);
+
+      CliProcess applied = CliProcess.run(temporary, "apply", manifest);
+
+      assertEquals(0, applied.status(), applied + running.command().errors());
+      assertEquals(latestProgram(recording).programText(), plan().programText());
+      requireEveryKey(running, recording);
+    }
+  }
+
+  @Test
+  void aBackupRestoresIntoItsOwnPlanIfThePodLimitIsTooLow() throws Exception {
+    Recording recording = Recording.of("3/kv-4");
+    String[] arguments = {
+      "--data", work + "/data", "--restore", recording.backup(), manifest(recording, 8)
+    };
+    try (Running running = Running.start(temporary, arguments)) {
+      assertTrue(running.command().errors().contains(POSTPONED), running.command().errors());
+      requireEveryKey(running, recording);
     }
   }
 
   /** The second start is an offline migration, whose plan must keep the stored shards. */
   @Test
   void aBackupRestoresIntoShards() throws Exception {
-    String backup = FILES.resolve("kv.backup").toString();
+    Recording kv = Recording.of("kv");
     String data = work.resolve("data").toString();
     String steps =
         Files.writeString(
@@ -134,62 +256,22 @@ class ReleasedDataIT {
                  {"rewrite": "shard-partitioning", "component": "replica", "partitions": 2}]
                 """)
             .toString();
-    String sample = Store.KV.sample();
     try (Running running =
-        Running.start(temporary, "--data", data, "--restore", backup, "--steps", steps, sample)) {
-      requireEveryKey(running, Store.KV);
+        Running.start(
+            temporary, "--data", data, "--restore", kv.backup(), "--steps", steps, kv.sample())) {
+      requireEveryKey(running, kv);
     }
-    try (Running running = Running.start(temporary, "--data", data, "--base", sample)) {
-      requireEveryKey(running, Store.KV);
+    try (Running running = Running.start(temporary, "--data", data, "--base", kv.sample())) {
+      requireEveryKey(running, kv);
     }
 
     String verified = InProcess.run(temporary, "log", "verify", data).out();
     assertTrue(verified.contains("replica-1-0 (shards 0 to 3 of 4): intact"), verified);
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      textBlock =
-          """
-          kv,           1, KV,           true
-          kv,           4, KV,           true
-          raft,         1, KV,           true
-          raft,         4, KV,           true
-          sharded-lock, 1, LOCK,         true
-          sharded-lock, 4, LOCK,         true
-          lock,         1, LOCK,         true
-          log,          1, LOG,          true
-          chain,        1, KV,           false
-          chain,        4, KV,           false
-          quorum-write, 1, QUORUM_WRITE, false
-          twopc,        1, TWOPC,        false
-          """)
-  void dataOfTheThirdRevisionOpensWithEqualReplicas(
-      String program, int shards, Store reads, boolean hasLog) throws Exception {
-    String name = "3/" + program + "-" + shards;
-    String sample = "crds/samples/" + program + ".yaml";
-    unpack(name, work.resolve("data"));
-    String[] migrating = {"--data", work + "/data", "--base", sample};
-    String[] restoring = {
-      "--data", work + "/copy", "--restore", FILES + "/" + name + ".backup", "--base", sample
-    };
-    for (String[] arguments : List.of(migrating, restoring)) {
-      try (Running running = Running.start(temporary, arguments)) {
-        requireKeys(running, reads, 100);
-        assertEquals(
-            hasLog,
-            running.command().errors().contains("until the replicas agree"),
-            running.command().errors());
-        Outcome compared = InProcess.run(temporary, "compare", program);
-        assertEquals(hasLog ? 0 : 3, compared.status(), compared.toString());
-        assertEquals(hasLog, compared.out().contains(": 100 rows compared"), compared.toString());
-      }
-    }
-  }
-
-  private String unpack(Store store) throws IOException {
+  private String unpack(Recording recording) throws IOException {
     Path data = work.resolve("data");
-    unpack(store.program(), data);
+    unpack(recording.name(), data);
     return data.toString();
   }
 
@@ -203,20 +285,49 @@ class ReleasedDataIT {
     }
   }
 
-  private static void requireEveryKey(Running running, Store store) throws Exception {
-    requireKeys(running, store, store.keys);
+  private Plan plan() throws IOException {
+    return PlanFile.read(work.resolve("data/plan.json"));
   }
 
-  private static void requireKeys(Running running, Store store, int keys) throws Exception {
-    URI uri = URI.create(running.url() + "/v1/requests/" + store.request + "?timeout=60s");
+  /** Writes the sample with the recording's revision and a pod limit, and returns its path. */
+  private String manifest(Recording recording, int pods) throws IOException {
+    String library = "library: " + recording.program();
+    String text =
+        Files.readString(CliProcess.ROOT.resolve(recording.sample()))
+            .replace(library, library + ", libraryRevision: " + recording.revision())
+            .replaceFirst("maxPods: \\d+", "maxPods: " + pods);
+    return Files.writeString(work.resolve("manifest.yaml"), text).toString();
+  }
+
+  private static Plan latestProgram(Recording recording) throws Exception {
+    Inputs inputs =
+        InputReader.read(CliProcess.ROOT.resolve(recording.sample()), Map.of())
+            .inputs()
+            .orElseThrow();
+    return Planner.unestimated(inputs.program(), inputs.workload(), inputs.goals());
+  }
+
+  private void requireLatestRevision(Running running, Recording recording) throws Exception {
+    Plan plan = plan();
+    assertFalse(running.command().errors().contains(POSTPONED), running.command().errors());
+    assertEquals(latestProgram(recording).programText(), plan.programText());
+    assertEquals(recording.shards(), plan.placement().shards());
+    requireEveryKey(running, recording);
+    if (recording.hasLog()) {
+      Outcome compared = InProcess.run(temporary, "compare", recording.program());
+      assertEquals(0, compared.status(), compared.toString());
+      Matcher rows = COMPARED.matcher(compared.out());
+      assertTrue(
+          rows.find() && Integer.parseInt(rows.group(1).replace(",", "")) >= recording.keys(),
+          compared.toString());
+    }
+  }
+
+  private static void requireEveryKey(Running running, Recording recording) {
     try (HttpClient client = HttpClient.newHttpClient()) {
       List<String> replies =
-          IntStream.range(0, keys)
-              .mapToObj(key ->
-                  HttpRequest.newBuilder(uri)
-                      .header("Content-Type", "application/json")
-                      .POST(HttpRequest.BodyPublishers.ofString(store.body.formatted(key)))
-                      .build())
+          IntStream.range(0, recording.keys())
+              .mapToObj(key -> request(running, recording.read(key), key))
               .gather(
                   Gatherers.mapConcurrent(
                       32,
@@ -226,9 +337,18 @@ class ReleasedDataIT {
                               .join()
                               .body()))
               .toList();
-      for (int key = 0; key < keys; key++) {
-        assertTrue(replies.get(key).contains(store.expected(key)), key + ": " + replies.get(key));
+      for (int key = 0; key < recording.keys(); key++) {
+        String reply = replies.get(key);
+        assertTrue(reply.contains(recording.read(key).expected()), key + ": " + reply);
       }
     }
+  }
+
+  private static HttpRequest request(Running running, Read read, int key) {
+    return HttpRequest.newBuilder(
+            URI.create(running.url() + "/v1/requests/" + read.request() + "?timeout=60s"))
+        .header("Content-Type", "application/json")
+        .POST(HttpRequest.BodyPublishers.ofString(read.body().formatted(key).replace('\'', '"')))
+        .build();
   }
 }

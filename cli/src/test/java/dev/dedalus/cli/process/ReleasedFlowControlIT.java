@@ -40,8 +40,15 @@ class ReleasedFlowControlIT {
   }
 
   @Test
-  void theServiceExpandsAsReleased() throws IOException {
-    ReleasedExpansion.require(MANIFEST, 6, unpack());
+  @Tag("slow-storage")
+  void theDataDirectoryOpensWithAManifestThatNamesItsRevision() throws Exception {
+    Path named =
+        Files.writeString(
+            work.resolve("depot.yaml"),
+            Files.readString(MANIFEST)
+                .replace("  program:\n", "  program:\n    libraryRevision: 6\n"));
+
+    requireCompletion("--data", unpack().toString(), named.toString());
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.dedalus.cli.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The data directory and the backup of a replicated service, which commit 7808e64b wrote, open with
  * every row. The service ran in two shards, answered six commands with idempotency keys, and was
- * killed. The backup is from a restart on a copy. The files must never be regenerated.
+ * killed. The backup is from a restart on a copy. The manifest has the removed form {@code
+ * component NAME replicated}. The files must never be regenerated.
  */
 @Timeout(300)
 class ReleasedServiceIT {
@@ -50,8 +52,8 @@ class ReleasedServiceIT {
 
   /** Stored commands and answers name {@code hold}, {@code held} and {@code taken} by hashes. */
   @Test
-  void theCompilerStillGivesTheMessagesTheirStoredHashes() {
-    Outcome expanded = InProcess.run(temporary, "expand", MANIFEST);
+  void theCompilerStillGivesTheMessagesTheirStoredHashes() throws IOException {
+    Outcome expanded = InProcess.run(temporary, "expand", serviceManifest(work));
     for (String hash : List.of("183380270051464", "175205072927876", "205123946521684")) {
       assertTrue(expanded.out().contains(hash), hash + " is missing; " + expanded.status());
     }
@@ -59,48 +61,65 @@ class ReleasedServiceIT {
 
   @Test
   @Tag("slow-storage")
-  void theDataDirectoryRunsItsOwnPlan() throws Exception {
-    Path data = unpack();
-    Path plan = Files.copy(data.resolve("plan.json"), work.resolve("plan.json"));
-    requireEverySeat("--data", data.toString(), plan.toString());
+  void theBackupRestoresIntoItsOwnPlanWithTheRemovedForm() throws Exception {
+    String backup = FILES.resolve("seats.backup").toString();
+    try (Running running =
+        Running.start(temporary, "--data", work + "/data", "--restore", backup, MANIFEST)) {
+      requireWarning(running);
+      requireEverySeat(running);
+    }
   }
 
   @Test
   @Tag("slow-storage")
   void theBackupRestoresIntoANewPlan() throws Exception {
     String backup = FILES.resolve("seats.backup").toString();
-    requireEverySeat("--data", work + "/data", "--restore", backup, "--base", MANIFEST);
+    String[] arguments = {
+      "--data", work + "/data", "--restore", backup, "--base", serviceManifest(work)
+    };
+    try (Running running = Running.start(temporary, arguments)) {
+      requireEverySeat(running);
+    }
   }
 
   @Test
   @Tag("slow-storage")
-  void theRunningShardsChangeToTheFormService() throws Exception {
-    Path data = unpack();
-    Path plan = Files.copy(data.resolve("plan.json"), work.resolve("plan.json"));
-    Path service =
-        Files.writeString(
-            work.resolve("seats.yaml"),
-            Files.readString(Path.of(MANIFEST))
-                .replace("component office replicated", "service office"));
-    try (Running running = Running.start(temporary, "--data", data.toString(), plan.toString())) {
-      Outcome applied = InProcess.run(temporary, "apply", service.toString());
+  void theDataDirectoryRunsItsOwnPlanUntilItChangesToTheFormService() throws Exception {
+    Path plan = unpack().resolve("plan.json");
+    String stored = Files.readString(plan);
+    try (Running running = Running.start(temporary, "--data", work + "/data", MANIFEST)) {
+      requireWarning(running);
+      requireEverySeat(running);
+      Outcome refused = InProcess.run(temporary, "apply", MANIFEST);
+      assertEquals(1, refused.status(), refused.toString());
+      assertEquals(stored, Files.readString(plan));
+
+      Outcome applied = InProcess.run(temporary, "apply", serviceManifest(work));
 
       assertTrue(applied.out().contains("runs the new plan"), applied.toString());
-      assertTrue(Files.readString(data.resolve("plan.json")).contains("raft::aborts"));
+      assertTrue(Files.readString(plan).contains("raft::aborts"));
+      assertEquals(2, PlanFile.read(plan).placement().shards());
       requireEverySeat(running);
     }
+  }
+
+  /** Writes the manifest with the form {@code service} to a directory, and returns its path. */
+  static String serviceManifest(Path directory) throws IOException {
+    String text =
+        Files.readString(Path.of(MANIFEST))
+            .replace("component office replicated", "service office");
+    return Files.writeString(directory.resolve("seats.yaml"), text).toString();
+  }
+
+  private static void requireWarning(Running running) {
+    String errors = running.command().errors();
+    assertTrue(errors.contains("runs its stored plan") && errors.contains("DED-0007"), errors);
   }
 
   private Path unpack() throws IOException {
     Path data = work.resolve("data");
     ReleasedDataIT.unpack("4/seats", data);
     return data;
-  }
-
-  private void requireEverySeat(String... arguments) throws Exception {
-    try (Running running = Running.start(temporary, arguments)) {
-      requireEverySeat(running);
-    }
   }
 
   private static void requireEverySeat(Running running) throws Exception {

@@ -41,11 +41,6 @@ class ReleasedWorkflowIT {
   }
 
   @Test
-  void theServiceExpandsAsReleased() throws IOException {
-    ReleasedExpansion.require(FILES.resolve("relay.yaml"), 5, unpack());
-  }
-
-  @Test
   @Tag("slow-storage")
   void theDataDirectoryRunsItsOwnPlan() throws Exception {
     Path data = unpack();

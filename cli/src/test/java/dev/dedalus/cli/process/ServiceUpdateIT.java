@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.cli.Outcome;
 import dev.dedalus.plan.PlanJson;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -37,12 +38,10 @@ class ServiceUpdateIT {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    String manifest() {
-      Path folder =
-          this == SEATS
-              ? ReleasedDataIT.FILES.resolve("4")
-              : CliProcess.ROOT.resolve("crds/samples");
-      return folder.resolve(program() + ".yaml").toString();
+    String manifest(Path work) throws IOException {
+      return this == SEATS
+          ? ReleasedServiceIT.serviceManifest(work)
+          : "crds/samples/" + program() + ".yaml";
     }
   }
 
@@ -50,7 +49,7 @@ class ServiceUpdateIT {
   @EnumSource
   void aDataDirectoryIsUpdatedAtStartup(Service service) throws Exception {
     try (Running running =
-        Running.start(temporary, "--data", unpack(service), "--base", service.manifest())) {
+        Running.start(temporary, "--data", unpack(service), "--base", service.manifest(work))) {
       String errors = running.command().errors();
       assertTrue(errors.contains("library revision has changed"), errors);
       requireState(running, service);
@@ -64,7 +63,7 @@ class ServiceUpdateIT {
     Path recorded = Path.of(data, "plan.json");
     Path released = Files.copy(recorded, work.resolve("plan.json"));
     try (Running running = Running.start(temporary, "--data", data, released.toString())) {
-      CliProcess applied = CliProcess.run(temporary, "apply", "--base", service.manifest());
+      CliProcess applied = CliProcess.run(temporary, "apply", "--base", service.manifest(work));
       assertEquals(0, applied.status(), applied.errors());
       assertNotEquals(
           PlanJson.read(Files.readString(released)).programText(),

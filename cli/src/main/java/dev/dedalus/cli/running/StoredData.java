@@ -1,0 +1,104 @@
+package dev.dedalus.cli.running;
+
+import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.inputs.Inputs;
+import dev.dedalus.plan.Goals;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.ProgramText;
+import dev.dedalus.plan.ShardBounds;
+import dev.dedalus.transfer.BackupFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * What the planning of a local command must know about a data directory or a backup. An unreadable
+ * file sets no bound: the command reports it when it uses the data, and checks the shards again.
+ *
+ * @param location the directory or the backup, for messages
+ * @param plan the plan that wrote the data; empty if there is none, or it cannot be read
+ * @param lostNode a node that has lost its durable state and has not recovered
+ */
+public record StoredData(
+    String location, int shards, Optional<Plan> plan, Optional<String> lostNode) {
+  /** The absence of data. */
+  public static final StoredData NONE = new StoredData("", 1, Optional.empty(), Optional.empty());
+
+  /** Describes the data of a running protocol, from its plan file. */
+  public static StoredData of(Path planFile) {
+    try {
+      return of(planFile.toString(), PlanFile.read(planFile), Optional.empty());
+    } catch (IOException unreadable) {
+      return NONE;
+    }
+  }
+
+  /** Describes a directory, which need not exist. */
+  public static StoredData of(DataDirectory directory) {
+    Optional<Plan> plan = of(directory.planFile()).plan();
+    if (plan.isEmpty()) {
+      return NONE;
+    }
+    try {
+      return of(directory.toString(), plan.get(), directory.lostNode(plan.get()));
+    } catch (IOException unreadable) {
+      return of(directory.toString(), plan.get(), Optional.empty());
+    }
+  }
+
+  /** Describes a backup, which can be restored even if its plan is no longer admissible. */
+  public static StoredData of(BackupSource source) {
+    int shards = 1;
+    try (BackupFile backup = source.open()) {
+      shards = backup.contents().sharding().count();
+      return of(source.toString(), backup.archive().plan(), Optional.empty());
+    } catch (IOException unreadable) {
+      return new StoredData(source.toString(), shards, Optional.empty(), Optional.empty());
+    }
+  }
+
+  private static StoredData of(String location, Plan plan, Optional<String> lostNode) {
+    return new StoredData(location, plan.placement().shards(), Optional.of(plan), lostNode);
+  }
+
+  /** Returns the inputs for the next plan of this data, which has WALs and no fewer shards. */
+  public Inputs adapt(Inputs inputs) {
+    Inputs logged = inputs.logged();
+    if (!inputs.program().sharding().isDeclared()) {
+      return logged;
+    }
+    int max = keepsShards(inputs) ? shards : inputs.goals().shards().max();
+    return logged.withShards(new ShardBounds(shards, max));
+  }
+
+  /**
+   * Whether the next plan must not add shards. Shards never merge, so only a change by the user may
+   * add some, and never a new library or planner. This also holds at every start after an upgrade,
+   * where nothing has changed at all.
+   */
+  private boolean keepsShards(Inputs inputs) {
+    if (plan.isEmpty() || !hasTargets(inputs.goals())) {
+      return false;
+    }
+    Plan stored = plan.get();
+    if (!stored.programText().equals(ProgramText.of(inputs.program()))) {
+      return stored.program().sharding().isDeclared() || LibraryChange.isLibraryProgram(inputs);
+    }
+    // The plan of `--base` records a fixed number of routers, so dropping that option is a change.
+    return stored.warning().isPresent()
+        || (stored.goals().equals(inputs.goals().withShards(stored.goals().shards()))
+            && stored.workload().equals(inputs.workload())
+            && stored.program().parameters().equals(inputs.program().parameters()));
+  }
+
+  /** Whether the stored plan was made for the same throughput and the same limits. */
+  boolean hasTargets(Goals goals) {
+    return plan.map(Plan::goals)
+        .filter(stored ->
+            stored.throughputPerSecond().equals(goals.throughputPerSecond())
+                && stored.maxPods().equals(goals.maxPods())
+                && stored.maxCpu().equals(goals.maxCpu())
+                && stored.maxAddedHops().equals(goals.maxAddedHops()))
+        .isPresent();
+  }
+}
