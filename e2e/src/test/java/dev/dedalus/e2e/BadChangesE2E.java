@@ -48,7 +48,7 @@ class BadChangesE2E {
 
     try (ItemWriters clients = ItemWriters.ofService(cluster, service, 4, 10)) {
       clients.await(ANSWERS);
-      store.apply("store", SPEC + "goals: {throughput: 100000000}");
+      store.apply("store", SPEC + "goals: {throughput: 100000000, maxPods: 8}");
       awaitCause("Stalled", "GoalUnreachable");
       clients.await(ANSWERS);
 

@@ -65,7 +65,7 @@ public final class RequeuePolicy {
         status.trueCondition(ConditionType.Reconciling).map(Condition::reason);
     if (reconciling.isPresent()) {
       return switch (Reason.valueOf(reconciling.get())) {
-        case WaitingForApproval -> Optional.empty();
+        case WaitingForApproval -> applied.held().map(_ -> WAITING);
         case InterruptionAhead -> Optional.of(noticePeriod);
         case Moving -> Optional.of(MOVING);
         default -> Optional.of(WAITING);
@@ -78,7 +78,7 @@ public final class RequeuePolicy {
       return Optional.of(BLOCKED);
     }
     if (applied.held().isPresent()) {
-      return Optional.of(MOVING);
+      return Optional.of(OTHERS.contains(applied.held().get().reason().name()) ? BLOCKED : MOVING);
     }
     if (isScaled) {
       return Optional.of(Autoscaler.EVERY);

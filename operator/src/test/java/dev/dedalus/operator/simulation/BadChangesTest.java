@@ -13,7 +13,6 @@ import dev.dedalus.operator.ShardedStore;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,10 +30,14 @@ class BadChangesTest {
           "table stamps(", "table spare(n: int); spare(n) :- put(_, n, _, _). table stamps(");
   private static final String TOO_MUCH_MEMORY = "resources: {limits: {memory: 2Gi}}";
   private static final String LIMIT = "maximum memory usage per Container is 1Gi";
-  private static final Consumer<Restrictions> NONE = _ -> {};
-  private static final Consumer<Restrictions> LIMIT_RANGE = rules -> rules.hasLimitRange = true;
-  private static final Consumer<Restrictions> POLICY = rules -> rules.forbidsMigrations = true;
-  private static final Consumer<Restrictions> FULL = rules -> rules.podsMax = ShardedStore.SMALL;
+
+  /** What the cluster forbids when the change is made. */
+  private enum Obstacle {
+    NONE,
+    LIMIT_RANGE,
+    POLICY,
+    FULL
+  }
 
   /**
    * A change, and what the status must say about it.
@@ -42,88 +45,103 @@ class BadChangesTest {
    * @param keepsPods whether no pod may be replaced at all
    */
   private record Change(
-      String fields,
-      Consumer<Restrictions> restriction,
-      Reason reason,
-      String cause,
-      boolean keepsPods) {}
+      String fields, Obstacle obstacle, Reason reason, String cause, boolean keepsPods) {}
 
   private static final List<Change> GOALS =
       List.of(
-          kept("goals: {maxPods: 0}", NONE, Reason.SpecInvalid, "maxPods"),
-          kept(UNREACHABLE, NONE, Reason.GoalUnreachable, "stays active"),
-          kept(GROW + ", " + MANUAL, NONE, Reason.WaitingForApproval, "approve"),
-          kept(GROW, POLICY, Reason.PodsRefused, "denied by a policy"),
-          kept(GROW, FULL, Reason.NoCandidateHost, "Insufficient cpu"));
+          kept("goals: {maxPods: 0}", Obstacle.NONE, Reason.SpecInvalid, "maxPods"),
+          kept(UNREACHABLE, Obstacle.NONE, Reason.GoalUnreachable, "stays active"),
+          kept(GROW + ", " + MANUAL, Obstacle.NONE, Reason.WaitingForApproval, "approve"),
+          kept(GROW, Obstacle.POLICY, Reason.PodsRefused, "denied by a policy"),
+          kept(GROW, Obstacle.FULL, Reason.NoCandidateHost, "Insufficient cpu"));
 
   private static final List<Change> PROGRAM =
       List.of(
           kept(
               ShardedStore.PROGRAM.replace("stamps(_)", "stomps(_)"),
-              NONE,
+              Obstacle.NONE,
               Reason.ProgramInvalid,
               "stomps"),
-          kept(OTHER_PROGRAM + ", " + UNREACHABLE, NONE, Reason.GoalUnreachable, "stays active"),
-          kept(OTHER_PROGRAM + ", " + MANUAL, NONE, Reason.WaitingForApproval, "approve"),
-          kept(OTHER_PROGRAM, POLICY, Reason.PodsRefused, "denied by a policy"),
-          kept(OTHER_PROGRAM, FULL, Reason.NoCandidateHost, "Insufficient cpu"));
+          kept(
+              OTHER_PROGRAM + ", " + UNREACHABLE,
+              Obstacle.NONE,
+              Reason.GoalUnreachable,
+              "stays active"),
+          kept(OTHER_PROGRAM + ", " + MANUAL, Obstacle.NONE, Reason.WaitingForApproval, "approve"),
+          kept(OTHER_PROGRAM, Obstacle.POLICY, Reason.PodsRefused, "denied by a policy"),
+          kept(OTHER_PROGRAM, Obstacle.FULL, Reason.NoCandidateHost, "Insufficient cpu"));
 
   private static final List<Change> PODS =
       List.of(
-          kept("components: {nobody: {}}", NONE, Reason.SpecInvalid, "nobody"),
-          kept(RESTART + ", " + UNREACHABLE, NONE, Reason.GoalUnreachable, "spec.pods wait"),
+          kept("components: {nobody: {}}", Obstacle.NONE, Reason.SpecInvalid, "nobody"),
+          kept(
+              RESTART + ", " + UNREACHABLE,
+              Obstacle.NONE,
+              Reason.GoalUnreachable,
+              "spec.pods wait"),
           kept(
               RESTART + ", " + GROW + ", " + MANUAL,
-              NONE,
+              Obstacle.NONE,
               Reason.WaitingForApproval,
               "spec.pods wait"),
-          kept("pods: {" + TOO_MUCH_MEMORY + "}", LIMIT_RANGE, Reason.PodsRefused, LIMIT),
+          kept("pods: {" + TOO_MUCH_MEMORY + "}", Obstacle.LIMIT_RANGE, Reason.PodsRefused, LIMIT),
           new Change(
               "pods: {resources: {requests: {cpu: 64}}}",
-              NONE,
+              Obstacle.NONE,
               Reason.NoCandidateHost,
               "Insufficient cpu",
               false));
 
   private static final List<Change> ACCESS =
       List.of(
-          kept("access: {routers: {min: 3, max: 2}}", NONE, Reason.SpecInvalid, "routers"),
-          kept("access: {routers: {min: 9, max: 9}}", NONE, Reason.GoalUnreachable, "stays active"),
+          kept("access: {routers: {min: 3, max: 2}}", Obstacle.NONE, Reason.SpecInvalid, "routers"),
+          kept(
+              "access: {routers: {min: 9, max: 9}}",
+              Obstacle.NONE,
+              Reason.GoalUnreachable,
+              "stays active"),
           kept(
               "access: {allowedOrigins: ['https://shop.test']}, " + GROW + ", " + MANUAL,
-              NONE,
+              Obstacle.NONE,
               Reason.WaitingForApproval,
               "spec.access wait"),
           kept(
               "access: {routers: {" + TOO_MUCH_MEMORY + "}}",
-              LIMIT_RANGE,
+              Obstacle.LIMIT_RANGE,
               Reason.PodsRefused,
               LIMIT),
           kept(
               "access: {routers: {podTemplate: {nodeSelector: {disk: none}}}}",
-              NONE,
+              Obstacle.NONE,
               Reason.NoCandidateHost,
               "node affinity/selector"));
 
   private static final List<Change> STORAGE =
       List.of(
-          kept("durability: {size: much}", NONE, Reason.SpecInvalid, "size"),
-          kept("durability: {mode: Ephemeral}", NONE, Reason.StateWouldBeLost, "stays active"),
+          kept("durability: {size: much}", Obstacle.NONE, Reason.SpecInvalid, "size"),
+          kept(
+              "durability: {mode: Ephemeral}",
+              Obstacle.NONE,
+              Reason.StateWouldBeLost,
+              "stays active"),
           kept(
               "durability: {size: 9Gi}, " + GROW + ", " + MANUAL,
-              NONE,
+              Obstacle.NONE,
               Reason.WaitingForApproval,
               "spec.durability wait"),
           kept(
               "durability: {size: 200Gi}",
-              LIMIT_RANGE,
+              Obstacle.LIMIT_RANGE,
               Reason.VolumeMismatch,
               "maximum storage usage"),
-          kept("durability: {storageClassName: missing}", NONE, Reason.VolumeMismatch, "missing"));
+          kept(
+              "durability: {storageClassName: missing}",
+              Obstacle.NONE,
+              Reason.VolumeMismatch,
+              "missing"));
 
-  private static Change kept(
-      String fields, Consumer<Restrictions> restriction, Reason reason, String cause) {
-    return new Change(fields, restriction, reason, cause, true);
+  private static Change kept(String fields, Obstacle obstacle, Reason reason, String cause) {
+    return new Change(fields, obstacle, reason, cause, true);
   }
 
   @Test
@@ -159,7 +177,11 @@ class BadChangesTest {
     List<String> pods = cluster.uids(Pod.class, "");
     cluster.mustServe = true;
 
-    change.restriction().accept(cluster.restrictions);
+    cluster.restrictions.hasLimitRange = change.obstacle() == Obstacle.LIMIT_RANGE;
+    cluster.restrictions.forbidsMigrations = change.obstacle() == Obstacle.POLICY;
+    if (change.obstacle() == Obstacle.FULL) {
+      cluster.restrictions.podsMax = ShardedStore.SMALL;
+    }
     cluster.edit("{" + change.fields() + "}");
     cluster.runAMinute();
 
