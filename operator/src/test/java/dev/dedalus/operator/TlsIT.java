@@ -2,7 +2,6 @@ package dev.dedalus.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -88,34 +87,6 @@ class TlsIT {
                 cluster.kubectl(
                     "auth", "can-i", verb, "secrets", account, "-n", fixture.namespace));
       }
-    }
-  }
-
-  @Test
-  void anOldImageIsCutOffWhenRulesAreAdded(TestCluster cluster) {
-    try (OperatorFixture fixture = new OperatorFixture(cluster, "tls-old")) {
-      fixture.tlsProbe = _ -> new TlsStatus.Unsupported();
-      fixture.apply("echo", OperatorFixture.ECHO);
-      fixture.makeReady("echo");
-      fixture.await(
-          "echo",
-          protocol ->
-              OperatorFixture.condition(protocol, ConditionType.TlsReady)
-                  .reason()
-                  .equals("TlsNeedsNewerImage"));
-      Map<String, String> pods = podUids(fixture);
-      var service = fixture.client.services().inNamespace(fixture.namespace).withName("echo");
-      Map<String, String> selector = service.get().getSpec().getSelector();
-
-      fixture.apply("echo", CLOSED);
-      Condition stalled = fixture.await("echo", ConditionType.Stalled, Reason.NodeImageTooOld);
-      assertTrue(stalled.message().startsWith("clients are blocked"), stalled.message());
-      assertNotEquals(selector, service.get().getSpec().getSelector());
-
-      fixture.apply("echo", OperatorFixture.ECHO);
-      fixture.await("echo", ConditionType.Ready, Reason.AllReady);
-      assertEquals(selector, service.get().getSpec().getSelector());
-      assertEquals(pods, podUids(fixture));
     }
   }
 

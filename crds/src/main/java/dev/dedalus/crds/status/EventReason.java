@@ -73,10 +73,7 @@ public enum EventReason {
       Type.WARNING, "A backup was stored, but expired backups could not be deleted."),
   Restored(Type.NORMAL, "All nodes have started from a backup in object storage."),
   RestoreFailed(Type.WARNING, "An attempt to restore from object storage failed for a new reason."),
-  TlsModeChanged(
-      Type.EITHER,
-      "The operator has begun the next round of a switch to or from TLS. It is a warning if a"
-          + " node image without TLS forces the switch."),
+  TlsModeChanged(Type.NORMAL, "The operator has begun the next round of a switch to or from TLS."),
   CertificatesIssued(Type.NORMAL, "The named Secrets have new certificates."),
   CaReplacementStarted(Type.NORMAL, "A new CA is in the trust bundle."),
   CaSigning(

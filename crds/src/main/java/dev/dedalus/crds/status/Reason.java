@@ -147,10 +147,6 @@ public enum Reason {
       "The spec lowers the memory limit of nodes below what their data needs. The nodes keep their"
           + " current resources.",
       "Raise the limit to the size in the message or more, or delete data."),
-  NodeImageTooOld(
-      Stalled,
-      "The image cannot enforce `spec.access.tls` or `spec.access.rules`, so clients are blocked.",
-      "Use the node image of the operator's version."),
   OpenAccessRefused(
       Stalled,
       "The spec would open the protocol to every pod, and the operator is configured to"
@@ -277,10 +273,6 @@ public enum Reason {
       TlsReady,
       "The pods are switching between plaintext and mutual TLS.",
       "Wait. The message names the pods that have not confirmed the current round."),
-  TlsNeedsNewerImage(
-      TlsReady,
-      "The pods send plaintext, because their image has no TLS.",
-      "[Upgrade the pods](../operate/upgrades.md)."),
   TlsDisabled(
       TlsReady,
       "`spec.tls.peers` is `Disabled`.",

@@ -188,7 +188,7 @@ public final class ProtocolStatusWriter {
       Optional<UpgradeReport> upgrade) {
     Instant now = clock.instant();
     ProtocolStatus status = StatusBuilder.of(inputs, now);
-    status = TlsCondition.add(status, inputs.before(), tls, specHas("logging"), now);
+    status = TlsCondition.add(status, inputs.before(), tls, now);
     status = GoalCondition.add(status, inputs.before(), goal, now);
     status = UpgradeCondition.add(status, inputs.before(), upgrade, now);
     PodZones zones = PodZones.of(context.getSecondaryResources(EndpointSlice.class));

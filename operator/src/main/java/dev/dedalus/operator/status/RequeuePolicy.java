@@ -33,7 +33,6 @@ public final class RequeuePolicy {
           Reason.WriteRefused.name(),
           Reason.PodsRefused.name(),
           Reason.NoCandidateHost.name(),
-          Reason.NodeImageTooOld.name(),
           Reason.MemoryTooSmall.name(),
           Reason.VolumeConflict.name(),
           Reason.ServiceBlocked.name(),

@@ -34,7 +34,6 @@ public final class StatusBuilder {
       Set.of(
           Reason.NameTaken,
           Reason.WriteRefused,
-          Reason.NodeImageTooOld,
           Reason.MemoryTooSmall,
           Reason.PodsRefused,
           Reason.NoCandidateHost);

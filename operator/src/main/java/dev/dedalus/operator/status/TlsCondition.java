@@ -17,11 +17,7 @@ final class TlsCondition {
 
   /** Without a report, the status keeps what the previous one said. */
   static ProtocolStatus add(
-      ProtocolStatus status,
-      ProtocolStatus before,
-      Optional<TlsReport> report,
-      boolean hasLogging,
-      Instant now) {
+      ProtocolStatus status, ProtocolStatus before, Optional<TlsReport> report, Instant now) {
     List<Condition> all = new ArrayList<>(status.conditions());
     if (report.isEmpty()) {
       before.conditions().stream()
@@ -31,10 +27,7 @@ final class TlsCondition {
     }
     Reason reason = report.get().reason();
     Conditions added = new Conditions(before.conditions(), status.observedGeneration(), now);
-    // The image that has no TLS is also the only one that has no log settings.
-    boolean ignoresLogging = hasLogging && reason == Reason.TlsNeedsNewerImage;
-    String message =
-        report.get().message() + (ignoresLogging ? "; spec.logging needs a newer image too" : "");
+    String message = report.get().message();
     if (reason == Reason.TlsUnconfirmed) {
       added.unknown(ConditionType.TlsReady, reason, message);
     } else {

@@ -47,13 +47,7 @@ record ModeSwitch(Optional<PeerTlsMode> mode, Optional<Instant> published) {
     if (!isEnabled) {
       return down(current, fleet, isPublished, now);
     }
-    if (fleet.oldImages().isEmpty()) {
-      return isPublished ? up(current, fleet) : of(current);
-    }
-    // Pods of an old image speak plaintext, so the pods that replace them must start in accept.
-    return current == PeerTlsMode.ACCEPT || fleet.tlsPods().isEmpty()
-        ? of(PeerTlsMode.ACCEPT)
-        : down(current, fleet, isPublished, now);
+    return isPublished ? up(current, fleet) : of(current);
   }
 
   private static ModeSwitch up(PeerTlsMode current, Fleet fleet) {

@@ -20,9 +20,9 @@ record PodReport(Pod pod, TlsStatus.Answer answer, boolean isFresh) {
         .orElseGet(() -> new PodReport(pod, new TlsStatus.Silent(), false));
   }
 
-  /** Treats an old status as silence. An answer that the image has no TLS stays true. */
+  /** Treats an old status as silence. */
   PodReport ifFresh() {
-    return isFresh || status().isEmpty() ? this : new PodReport(pod, new TlsStatus.Silent(), false);
+    return isFresh ? this : new PodReport(pod, new TlsStatus.Silent(), false);
   }
 
   String name() {

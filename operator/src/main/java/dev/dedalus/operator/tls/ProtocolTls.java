@@ -81,7 +81,7 @@ public final class ProtocolTls {
     } catch (TlsStore.RefusedException refused) {
       services.metrics.retain(uid);
       String problem = String.valueOf(refused.getMessage());
-      Fleet fleet = new Fleet(fetched.ownSets(), pods, List.of());
+      Fleet fleet = new Fleet(fetched.ownSets(), pods);
       Optional<TlsWorkload> workload =
           wanted.map(settings -> TlsWorkload.withoutState(names, settings, fleet, problem));
       return new ProtocolTls(

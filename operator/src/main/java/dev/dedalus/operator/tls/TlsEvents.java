@@ -4,7 +4,6 @@ import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.operator.apply.ProtocolEvent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Derives Kubernetes events from a step. The creation of a protocol causes none. */
 final class TlsEvents {
@@ -16,16 +15,7 @@ final class TlsEvents {
     ModeSwitch is = outcome.state().peers();
     if (was.mode().isPresent() && !was.mode().equals(is.mode())) {
       String message = "the pods' TLS mode changes from " + was.text() + " to " + is.text();
-      Set<String> oldImages = outcome.fleet().oldImages();
-      // A protocol whose pods have never used TLS loses nothing.
-      boolean isUnwanted =
-          outcome.state().settings().encryptsPeers()
-              && !oldImages.isEmpty()
-              && !outcome.state().capableImages().isEmpty();
-      String cause = ", because the node image " + String.join(", ", oldImages) + " has no TLS";
-      events.add(
-          new ProtocolEvent(
-              isUnwanted, EventReason.TlsModeChanged, isUnwanted ? message + cause : message));
+      events.add(new ProtocolEvent(EventReason.TlsModeChanged, message));
     }
     CaRotation before = outcome.before().rotation();
     CaRotation after = outcome.state().rotation();

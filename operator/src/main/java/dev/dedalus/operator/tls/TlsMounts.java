@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * Adds certificates and the access file to a pod template. A process finds them through environment
- * variables, which an image that predates them ignores.
+ * variables.
  */
 final class TlsMounts {
   static final String ACCESS_FILE = "access.json";
@@ -105,7 +105,7 @@ final class TlsMounts {
       List<VolumeProjection> file = List.of(configMap(names.access(), ACCESS_FILE, ACCESS_FILE));
       variable(pod, AccessFile.VARIABLE, mount(pod, ACCESS, file) + "/" + ACCESS_FILE);
     }
-    // If a host has an older image under the same name, that router never becomes ready.
+    // A process that would ignore the restrictions lacks this path, and never becomes ready.
     container(pod).getStartupProbe().getHttpGet().setPath(TlsStatus.PATH);
   }
 

@@ -56,7 +56,7 @@ final class TlsReconciler {
     TlsState found = stored.isPresent() ? parse(stored.get()) : recover(wanted.orElseThrow());
     TlsState state = wanted.map(found::withSettings).orElse(found);
     TlsSettings settings = state.settings();
-    Fleet fleet = new Fleet(sets, pods, state.capableImages());
+    Fleet fleet = new Fleet(sets, pods);
     boolean hasPeers = settings.encryptsPeers() || state.peers().mode().isPresent() || isMounted();
     List<String> identities = hasPeers ? identities() : List.of();
     String prefix = settings.tls().secretPrefix();
@@ -68,16 +68,14 @@ final class TlsReconciler {
     Publication publication = Publication.write(store, names, state, identities, supplied, now);
     List<String> renewed = new ArrayList<>(publication.renewed());
     boolean isPublished = publication.problems().isEmpty();
-    Fleet confirmed =
-        new Fleet(sets, pods.stream().map(PodReport::ifFresh).toList(), fleet.capableImages());
+    Fleet confirmed = new Fleet(sets, pods.stream().map(PodReport::ifFresh).toList());
     TlsState next =
         new TlsState(
             settings,
             wanted.isPresent()
                 ? state.peers().next(settings.encryptsPeers(), confirmed, isPublished, now)
                 : state.peers(),
-            rotate(state, confirmed, publication, supplied),
-            fleet.capableImages());
+            rotate(state, confirmed, publication, supplied));
     if (!stored.equals(Optional.of(next.data()))) {
       store.writeSecret(names.state(), next.data());
     }
@@ -139,8 +137,7 @@ final class TlsReconciler {
     return new TlsState(
         settings,
         new ModeSwitch(mode, Optional.empty()),
-        CaRotation.of(new Issuer.External(trusted)),
-        List.of());
+        CaRotation.of(new Issuer.External(trusted)));
   }
 
   private CaRotation rotate(

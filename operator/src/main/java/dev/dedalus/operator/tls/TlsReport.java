@@ -77,13 +77,6 @@ public record TlsReport(
           ? new Verdict(Reason.TlsDisabled, DISABLED)
           : switching("plaintext", peers, fleet);
     }
-    if (!fleet.oldImages().isEmpty()) {
-      return new Verdict(
-          Reason.TlsNeedsNewerImage,
-          ("pods send plaintext, because the node image %s has no TLS. To move them to the"
-                  + " operator's image, set spec.plan.nodeImage: Follow")
-              .formatted(String.join(", ", fleet.oldImages())));
-    }
     boolean isSilent =
         fleet.pods().stream().allMatch(pod -> pod.answer() instanceof TlsStatus.Silent);
     if (isSilent) {

@@ -13,13 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All progress of a protocol's TLS. It is stored in one Secret, which no pod mounts.
- *
- * @param capableImages the node images that have been seen to support TLS
- */
-record TlsState(
-    TlsSettings settings, ModeSwitch peers, CaRotation rotation, List<String> capableImages) {
+/** All progress of a protocol's TLS. It is stored in one Secret, which no pod mounts. */
+record TlsState(TlsSettings settings, ModeSwitch peers, CaRotation rotation) {
   private static final String PROGRESS = "state.json";
   private static final String ACTIVE = "ca";
   private static final String NEXT = "next-ca";
@@ -27,7 +22,11 @@ record TlsState(
   private static final JsonMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
-  /** The stored form of everything but certificates and keys. */
+  /**
+   * The stored form of everything but certificates and keys.
+   *
+   * @param capableImages unused; without it, an operator up to 0.6.0 takes the Secret for corrupt
+   */
   private record Progress(
       TlsSettings settings,
       String mode,
@@ -36,10 +35,6 @@ record TlsState(
       int nextRevision,
       @Nullable String nextPublished,
       List<String> capableImages) {}
-
-  TlsState {
-    capableImages = List.copyOf(capableImages);
-  }
 
   /**
    * Reads the entries of the Secret.
@@ -54,8 +49,7 @@ record TlsState(
       if (progress == null
           || (mode.isEmpty() && !ModeSwitch.OFF.text().equals(progress.mode()))
           || Objects.isNull(progress.settings())
-          || Objects.isNull(progress.settings().tls())
-          || Objects.isNull(progress.capableImages())) {
+          || Objects.isNull(progress.settings().tls())) {
         throw new IllegalArgumentException(PROGRESS + " is incomplete");
       }
       return new TlsState(
@@ -65,8 +59,7 @@ record TlsState(
               issuer(data, ACTIVE, progress.revision()).orElse(Issuer.NONE),
               issuer(data, NEXT, progress.nextRevision()),
               time(progress.nextPublished()),
-              PemText.certificates(data.getOrDefault(PREVIOUS, ""))),
-          progress.capableImages());
+              PemText.certificates(data.getOrDefault(PREVIOUS, ""))));
     } catch (JsonProcessingException | DateTimeException e) {
       throw new IllegalArgumentException(PROGRESS + " is invalid", e);
     }
@@ -88,13 +81,13 @@ record TlsState(
             revision(rotation.active()),
             rotation.next().map(TlsState::revision).orElse(0),
             rotation.nextPublished().map(Instant::toString).orElse(null),
-            capableImages);
+            List.of());
     data.put(PROGRESS, JSON.valueToTree(progress).toString());
     return data;
   }
 
   TlsState withSettings(TlsSettings others) {
-    return new TlsState(others, peers, rotation, capableImages);
+    return new TlsState(others, peers, rotation);
   }
 
   private static Optional<Instant> time(@Nullable String text) {

@@ -1,11 +1,9 @@
 package dev.dedalus.operator.tls;
 
-import dev.dedalus.admin.health.PeerTlsMode;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.build.ClientIngress;
 import dev.dedalus.operator.build.ObjectKey;
-import dev.dedalus.operator.build.Ports;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -21,14 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Decides which StatefulSets mount certificates and access rules, and which must wait.
- *
- * <p>A mount restarts pods, so an existing StatefulSet receives it only together with a new image,
- * or once its pods have shown that their image supports TLS. An old image ignores the restrictions
- * of the client port, so routers receive them only after a pod of the same image has shown that.
  *
  * @param peers the stored mode; empty if the state is unavailable
  * @param available the Secrets and ConfigMaps that are ready to be mounted
@@ -79,7 +72,7 @@ record TlsWorkload(
       case NetworkPolicy policy
           when settings.rules() != null
               && ClientIngress.admitsEverySource(policy)
-              && openRouterImages().findAny().isPresent() ->
+              && hasOpenRouter() ->
           withClients(policy, clientRules(policy, existing));
       default -> desired;
     };
@@ -97,36 +90,29 @@ record TlsWorkload(
       return Optional.of(unavailable(secret.get()));
     }
     // Running routers without restrictions stay as they are, and their clients are blocked. They
-    // must remain writable, because a migration to a newer image stops and restores them.
+    // must remain writable, so that they can be scaled and repaired.
     boolean staysOpen =
         unchanged(set)
             .filter(pod -> !TlsMounts.hasClientTls(pod) && !TlsMounts.hasAccess(pod))
             .isPresent();
     return isRestrictedRouter(set) && !staysOpen && !keepsRestrictions(set)
-        ? clientObstacle(image(set))
+        ? clientObstacle()
         : Optional.empty();
   }
 
   /** Returns why clients are blocked, if some router is open and cannot be restricted. */
   Optional<Applied.Held> blockade() {
-    return openRouterImages()
-        .flatMap(image -> clientObstacle(image).stream())
-        .findFirst()
+    return clientObstacle()
+        .filter(_ -> hasOpenRouter())
         .map(held -> new Applied.Held(held.reason(), "clients are blocked: " + held.message()));
   }
 
-  /** The images of the routers that lack a restriction that the settings ask for. */
-  private Stream<String> openRouterImages() {
-    Stream<String> ofSets =
-        fleet.sets().stream()
-            .filter(set -> isOpenRouter(Fleet.labels(set), Fleet.template(set)))
+  /** Whether a router lacks a restriction that the settings ask for. */
+  private boolean hasOpenRouter() {
+    return fleet.sets().stream()
             .filter(set -> StatefulSetState.of(set).wanted() > 0)
-            .map(TlsWorkload::image);
-    Stream<String> ofPods =
-        fleet.pods().stream()
-            .filter(pod -> isOpenRouter(pod.labels(), pod.pod().getSpec()))
-            .map(fleet::image);
-    return Stream.concat(ofSets, ofPods);
+            .anyMatch(set -> isOpenRouter(Fleet.labels(set), Fleet.template(set)))
+        || fleet.pods().stream().anyMatch(pod -> isOpenRouter(pod.labels(), pod.pod().getSpec()));
   }
 
   private boolean blocksClients() {
@@ -140,8 +126,7 @@ record TlsWorkload(
   private StatefulSet mounted(StatefulSet desired) {
     StatefulSet set = new StatefulSetBuilder(desired).build();
     peerIdentity(set).ifPresent(one -> TlsMounts.addPeer(Fleet.template(set), names, one));
-    if (isRestrictedRouter(set)
-        && (clientObstacle(image(set)).isEmpty() || keepsRestrictions(set))) {
+    if (isRestrictedRouter(set) && (clientObstacle().isEmpty() || keepsRestrictions(set))) {
       TlsMounts.addClients(Fleet.template(set), names, settings);
     }
     return set;
@@ -149,17 +134,12 @@ record TlsWorkload(
 
   /** Returns the identity whose certificate a StatefulSet mounts. */
   private Optional<String> peerIdentity(StatefulSet set) {
-    Optional<PodSpec> unchanged = unchanged(set);
     boolean isMounted =
         fleet.current(set.getMetadata().getName()).filter(TlsMounts::hasPeer).isPresent();
-    boolean mounts;
-    if (peers.isEmpty()) {
-      mounts = isMounted || (settings.encryptsPeers() && unchanged.isEmpty());
-    } else if (peers.get().is(PeerTlsMode.ACCEPT)) {
-      mounts = isMounted || unchanged.isEmpty() || fleet.capableImages().contains(image(set));
-    } else {
-      mounts = peers.get().mode().isPresent();
-    }
+    boolean mounts =
+        peers.isPresent()
+            ? peers.get().mode().isPresent()
+            : isMounted || (settings.encryptsPeers() && unchanged(set).isEmpty());
     return names.identity(Fleet.labels(set)).filter(_ -> mounts);
   }
 
@@ -179,33 +159,15 @@ record TlsWorkload(
     return unchanged(set).filter(pod -> TlsMounts.restricts(pod, settings)).isPresent();
   }
 
-  /** Returns why routers of an image cannot be restricted now. */
-  private Optional<Applied.Held> clientObstacle(String image) {
-    if (fleet.oldImages().contains(image)) {
-      return Optional.of(
-          new Applied.Held(
-              Reason.NodeImageTooOld,
-              ("the node image %s cannot enforce spec.access.tls or spec.access.rules. Move to a"
-                      + " newer image with spec.plan.nodeImage: Follow, or remove these fields")
-                  .formatted(image)));
-    }
+  /** Returns why routers cannot be restricted now. */
+  private Optional<Applied.Held> clientObstacle() {
     if (settings.issuedClientTls().isPresent() && !available.contains(names.clients())) {
       return Optional.of(unavailable(names.clients()));
     }
     if (settings.rules() != null && !available.contains(names.access())) {
       return Optional.of(unavailable(names.access()));
     }
-    if (peers.isEmpty()) {
-      return Optional.of(unavailable(names.state()));
-    }
-    return fleet.capableImages().contains(image)
-        ? Optional.empty()
-        : Optional.of(
-            new Applied.Held(
-                Reason.Applying,
-                ("the routers wait until a pod confirms on port %d that the image %s can enforce"
-                        + " spec.access.tls and spec.access.rules")
-                    .formatted(Ports.HEALTH, image)));
+    return peers.isEmpty() ? Optional.of(unavailable(names.state())) : Optional.empty();
   }
 
   private Applied.Held unavailable(String name) {

@@ -44,8 +44,7 @@ class PodPollerTest {
             lists++;
             return pods;
           },
-          new ScriptedProbe(
-              _ -> new TlsStatus.Unsupported(), _ -> Optional.of(disk), _ -> progress),
+          new ScriptedProbe(_ -> new TlsStatus.Silent(), _ -> Optional.of(disk), _ -> progress),
           polls::add,
           () -> now);
 

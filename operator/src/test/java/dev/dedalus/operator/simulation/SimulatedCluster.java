@@ -139,7 +139,7 @@ final class SimulatedCluster {
         new PodPoller(
             _ -> store.list(Pod.class),
             new ScriptedProbe(
-                _ -> new TlsStatus.Unsupported(),
+                _ -> new TlsStatus.Silent(),
                 servers::storage,
                 servers::progress,
                 pods -> load.read(pods, now)),

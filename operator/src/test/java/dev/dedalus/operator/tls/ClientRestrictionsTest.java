@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.access.AccessFile;
+import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.Ports;
 import dev.dedalus.operator.fetch.ClientExposure;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -34,38 +36,22 @@ class ClientRestrictionsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {RULES, "access: {tls: {}}", "access: {rules: []}, tls: {peers: Disabled}"})
-  void aReleasedImageGetsNoRouters(String fields) {
+  void noRouterEverStartsWithoutItsRestrictions(String fields) {
     SimulatedProtocol protocol = new SimulatedProtocol();
-    protocol.image = SimulatedProtocol.OLD_IMAGE;
     protocol.spec(fields);
     protocol.tick();
-    assertEquals(Reason.Applying, protocol.obstacles.getFirst().reason());
-    protocol.rounds();
-    assertEquals(Reason.NodeImageTooOld, protocol.obstacles.getFirst().reason());
-    assertFalse(protocol.sets.containsKey(ROUTERS));
+    PodSpec router = Fleet.template(Objects.requireNonNull(protocol.sets.get(ROUTERS)));
+    assertEquals(fields.contains("rules"), TlsMounts.hasAccess(router));
+    assertEquals(fields.contains("tls: {}"), TlsMounts.hasClientTls(router));
+    assertEquals(
+        TlsStatus.PATH, router.getContainers().getFirst().getStartupProbe().getHttpGet().getPath());
   }
 
   @Test
-  void runningRoutersOfAReleasedImageAreCutOffUntilTheyAreReplaced() {
-    SimulatedProtocol protocol = SimulatedProtocol.released();
-    Map<String, StatefulSet> before = Map.copyOf(protocol.sets);
-    protocol.tick();
+  void onlyTheRoutersMountTheRules() {
+    SimulatedProtocol protocol = SimulatedProtocol.running(RULES);
     assertEquals(List.of(true, true), reachability(protocol));
-    protocol.spec(RULES);
-    protocol.tick();
-    assertEquals(Reason.NodeImageTooOld, protocol.blockade.orElseThrow().reason());
-    assertEquals(before, protocol.sets);
-
-    protocol.image = SimulatedProtocol.IMAGE;
-    protocol.until(() -> {
-      if (protocol.pod(ROUTERS).isOld()) {
-        assertEquals(List.of(false, false), reachability(protocol));
-      } else {
-        assertTrue(TlsMounts.hasAccess(protocol.pod(ROUTERS).pod.getSpec()));
-      }
-      return protocol.isSettled();
-    });
-    assertEquals(List.of(true, true), reachability(protocol));
+    assertTrue(TlsMounts.hasAccess(protocol.pod(ROUTERS).pod.getSpec()));
     assertFalse(TlsMounts.hasAccess(protocol.pod(REPLICA).pod.getSpec()));
   }
 
@@ -86,17 +72,6 @@ class ClientRestrictionsTest {
     return ClientExposure.of(
         "durable",
         Stream.concat(protocol.others.stream(), protocol.sets.values().stream()).toList());
-  }
-
-  @Test
-  void restrictedRoutersDoNotFollowToAReleasedImage() {
-    String fields = RULES + ", tls: {peers: Disabled}";
-    SimulatedProtocol protocol = SimulatedProtocol.running(fields);
-    protocol.image = SimulatedProtocol.OLD_IMAGE;
-    protocol.rounds();
-    assertTrue(protocol.pod(REPLICA).isOld());
-    assertFalse(protocol.pod(ROUTERS).isOld());
-    assertEquals(Reason.NodeImageTooOld, protocol.obstacles.getFirst().reason());
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.dedalus.admin.health.PeerTlsMode;
-import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.crds.status.Reason;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
@@ -22,30 +21,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ModeSwitchTest {
   private static final String DISABLED = "tls: {peers: Disabled}";
 
-  @Test
-  void podsOfAReleasedImageAreLeftAlone() {
-    SimulatedProtocol protocol = SimulatedProtocol.released();
-    Map<String, StatefulSet> before = Map.copyOf(protocol.sets);
-    protocol.down.addAll(before.keySet());
-    protocol.tick();
-    assertEquals(Reason.TlsUnconfirmed, protocol.report.reason());
-    protocol.down.clear();
-    protocol.tick();
-    assertEquals(Reason.TlsNeedsNewerImage, protocol.report.reason());
-    // The operator replaces a StatefulSet without its pods to change the size of its claims.
-    protocol.sets.remove(REPLICA);
-    protocol.tick();
-    assertEquals(before, protocol.sets);
-    assertEquals(List.of(), protocol.obstacles);
-  }
-
   @Tag("slow-simulation")
   @ParameterizedTest
   @ValueSource(ints = {1, Integer.MAX_VALUE})
-  void aNewImageSwitchesToTlsAndTheSpecSwitchesBack(int writesPerLife) {
+  void plaintextPodsSwitchToTlsAndTheSpecSwitchesBack(int writesPerLife) {
     SimulatedProtocol protocol = SimulatedProtocol.released();
     protocol.writesPerLife = writesPerLife;
-    protocol.image = SimulatedProtocol.IMAGE;
     protocol.until(() -> protocol.report.reason() == Reason.MutualTls);
     assertEquals(Optional.of(PeerTlsMode.REQUIRE), protocol.pod(REPLICA).mode());
     protocol.spec(DISABLED);
@@ -104,48 +85,10 @@ class ModeSwitchTest {
 
   @Tag("slow-simulation")
   @Test
-  void aNewProtocolOnAReleasedImageCanBeUpgradedLater() {
-    SimulatedProtocol protocol = new SimulatedProtocol();
-    protocol.image = SimulatedProtocol.OLD_IMAGE;
-    protocol.until(() -> protocol.pods.size() == 3);
-    assertEquals(Reason.TlsNeedsNewerImage, protocol.report.reason());
-    protocol.image = SimulatedProtocol.IMAGE;
-    protocol.until(protocol::isSettled);
-  }
-
-  @Tag("slow-simulation")
-  @Test
   void theSwitchStartsOverAfterAnOlderOperatorHasRemovedTheMounts() {
     SimulatedProtocol protocol = SimulatedProtocol.running("");
     protocol.removeMounts();
     protocol.until(protocol::isSettled);
-  }
-
-  @Test
-  void aReturnToAReleasedImageReconnectsThePodsAndWarns() {
-    SimulatedProtocol protocol = SimulatedProtocol.running("");
-    protocol.image = SimulatedProtocol.OLD_IMAGE;
-    protocol.reconcile();
-    protocol.update(REPLICA);
-    for (int round = 0; round < 2; round++) {
-      protocol.reconcile();
-      protocol.pods.values().forEach(pod -> pod.deliver(protocol.store));
-    }
-    protocol.assertConnected();
-    assertEquals(List.of("TlsModeChanged!", "TlsModeChanged!"), protocol.events);
-    assertEquals(Reason.TlsNeedsNewerImage, protocol.report.reason());
-  }
-
-  @Test
-  void aNotFoundFromACapableImageDoesNotCauseADowngrade() {
-    SimulatedProtocol protocol = SimulatedProtocol.running("");
-    List<PodReport> forged =
-        protocol.pods.values().stream()
-            .map(pod -> new PodReport(pod.pod, new TlsStatus.Unsupported(), true))
-            .toList();
-    TlsState state = protocol.state();
-    Fleet fleet = new Fleet(List.copyOf(protocol.sets.values()), forged, state.capableImages());
-    assertEquals(state.peers(), state.peers().next(true, fleet, true, protocol.now));
   }
 
   @Test

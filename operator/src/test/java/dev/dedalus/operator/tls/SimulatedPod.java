@@ -31,14 +31,10 @@ final class SimulatedPod {
             .build();
   }
 
-  boolean isOld() {
-    return TlsMounts.image(pod.getSpec()).equals(SimulatedProtocol.OLD_IMAGE);
-  }
-
   /** Loads what the pod's volumes refer to. A missing object fails the test. */
   void deliver(MemoryStore store) {
     for (Volume volume : pod.getSpec().getVolumes()) {
-      if (volume.getProjected() != null && !isOld()) {
+      if (volume.getProjected() != null) {
         VolumeProjection source = volume.getProjected().getSources().getFirst();
         switch (volume.getName()) {
           case "peer-tls" -> peerFiles = store.get(source.getSecret().getName());
@@ -71,9 +67,6 @@ final class SimulatedPod {
   }
 
   TlsStatus.Answer answer(int plaintextConnections) {
-    if (isOld()) {
-      return new TlsStatus.Unsupported();
-    }
     Optional<TlsStatus.Peers> peers =
         mode()
             .map(mode ->

@@ -34,8 +34,6 @@ import java.util.stream.IntStream;
  * reconciles once, updates only one pod, and checks that all pods can still talk to each other.
  */
 final class SimulatedProtocol {
-  static final String IMAGE = "node:new";
-  static final String OLD_IMAGE = "node:released";
   static final String ROUTERS = "durable-router";
   static final String REPLICA = "durable-replica-1";
   static final String STATE = "durable-tls-ca";
@@ -58,7 +56,6 @@ final class SimulatedProtocol {
   final List<HasMetadata> others = new ArrayList<>();
   TlsNames names = NAMES;
   Instant now = START;
-  String image = IMAGE;
   boolean isPaused;
   boolean reportsAreFresh = true;
   int plaintextConnections;
@@ -85,7 +82,6 @@ final class SimulatedProtocol {
   /** A protocol as an operator without TLS has left it. */
   static SimulatedProtocol released() {
     SimulatedProtocol protocol = new SimulatedProtocol();
-    protocol.image = OLD_IMAGE;
     protocol.removeMounts();
     return protocol;
   }
@@ -178,7 +174,7 @@ final class SimulatedProtocol {
     } catch (TlsStore.RefusedException refused) {
       String problem = String.valueOf(refused.getMessage());
       report = TlsReport.refused(Optional.empty(), problem);
-      Fleet fleet = new Fleet(existing, reports, List.of());
+      Fleet fleet = new Fleet(existing, reports);
       apply(TlsWorkload.withoutState(NAMES, settings, fleet, problem));
     } catch (MemoryStore.KilledException killed) {
       report = TlsReport.refused(Optional.empty(), "the operator was killed");
@@ -206,7 +202,6 @@ final class SimulatedProtocol {
     List<HasMetadata> objects = DesiredObjects.of(blueprint);
     for (HasMetadata object : objects) {
       if (object instanceof StatefulSet set) {
-        Fleet.template(set).getContainers().getFirst().setImage(image);
         set.getSpec().setReplicas(1);
       }
     }

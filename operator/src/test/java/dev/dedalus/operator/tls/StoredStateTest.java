@@ -40,7 +40,6 @@ class StoredStateTest {
     assertEquals(
         List.of(new AccessRule(List.of("shop/web"), List.of(), List.of("get"))),
         state.settings().rules());
-    assertEquals(List.of("node:1"), state.capableImages());
     assertEquals(state, TlsState.parse(state.data()));
   }
 
@@ -62,11 +61,8 @@ class StoredStateTest {
   }
 
   @Test
-  void onlyTheNewestImagesAndCertificatesAreRemembered() {
+  void onlyTheNewestCertificatesAreRemembered() {
     List<String> many = IntStream.range(0, 20).mapToObj(Integer::toString).toList();
-    assertEquals(
-        many.subList(20 - Fleet.IMAGES_MAX, 20),
-        new Fleet(List.of(), List.of(), many).capableImages());
     Credential any = Certificates.authority("any", Validity.from(START, Duration.ofDays(1)));
     assertEquals(many.subList(0, Leaf.PREDECESSORS_MAX), new Leaf(any, many).predecessors());
   }

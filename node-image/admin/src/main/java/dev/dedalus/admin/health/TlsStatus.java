@@ -128,9 +128,6 @@ public record TlsStatus(Optional<Peers> peers, Optional<Clients> clients) {
   /** The process has reported its status. */
   public record Reported(TlsStatus status) implements Answer {}
 
-  /** The process is of a release without TLS. */
-  public record Unsupported() implements Answer {}
-
   /** The process has not answered in time, or its answer is not a valid status. */
   public record Silent() implements Answer {}
 
@@ -143,7 +140,7 @@ public record TlsStatus(Optional<Peers> peers, Optional<Clients> clients) {
     HealthResponse response = responses.getFirst();
     return response.ok()
         ? parse(response.body()).<Answer>map(Reported::new).orElseGet(Silent::new)
-        : response.notFound() ? new Unsupported() : new Silent();
+        : new Silent();
   }
 
   /** Parses the body of a response. Returns empty if the text is not a valid status. */
