@@ -7,23 +7,19 @@ import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.volumes.DeploymentIdentity;
 import dev.dedalus.operator.volumes.NodeTemplates;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Adds the deployment's identity, the need for the volume record, and the annotations for host
- * autoscalers to pod templates. The pods of an earlier operator get them only when a new image
- * restarts them anyway.
+ * autoscalers to pod templates.
  *
  * @param parts those of the plan that the completed objects belong to, or of the plan before it
  */
-record PodAdditions(Observation observed, String identity, List<PlannedPart> parts) {
+record PodAdditions(String identity, List<PlannedPart> parts) {
   private static final Map<String, String> NOT_CONSOLIDATED =
       Map.of(
           "karpenter.sh/do-not-disrupt",
@@ -33,7 +29,7 @@ record PodAdditions(Observation observed, String identity, List<PlannedPart> par
 
   /** Returns any object other than a StatefulSet unchanged. */
   HasMetadata complete(HasMetadata object) {
-    if (!(object instanceof StatefulSet desired) || wouldRestartPods(desired)) {
+    if (!(object instanceof StatefulSet desired)) {
       return object;
     }
     Map<String, String> annotations =
@@ -74,27 +70,6 @@ record PodAdditions(Observation observed, String identity, List<PlannedPart> par
           .endTemplate();
     }
     return spec.endSpec().build();
-  }
-
-  /** A StatefulSet that is being recreated is missing while its pods still run. */
-  private boolean wouldRestartPods(StatefulSet desired) {
-    String name = desired.getMetadata().getName();
-    return observed.fetched().ownSets().stream()
-        .filter(set -> set.getMetadata().getName().equals(name))
-        .findFirst()
-        .map(set ->
-            lacksIdentity(set.getSpec().getTemplate().getMetadata())
-                && NodeTemplates.image(set).equals(NodeTemplates.image(desired)))
-        .orElseGet(() ->
-            observed.pods().stream()
-                .filter(pod -> !pod.isMarkedForDeletion())
-                .map(Pod::getMetadata)
-                .anyMatch(pod ->
-                    pod.getName().matches(Pattern.quote(name) + "-[0-9]+") && lacksIdentity(pod)));
-  }
-
-  private static boolean lacksIdentity(ObjectMeta pod) {
-    return !pod.getAnnotations().containsKey(DeploymentIdentity.ANNOTATION);
   }
 
   /** Whether an eviction, which the budget must allow for drains, would lose state. */

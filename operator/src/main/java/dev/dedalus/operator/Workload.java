@@ -45,9 +45,7 @@ final class Workload {
     NodeTemplates volumes = NodeTemplates.of(observed.volumes(), fetched, active);
     PodAdditions additions =
         new PodAdditions(
-            observed,
-            DeploymentIdentity.of(fetched, observed.volumes()),
-            active.plan().components());
+            DeploymentIdentity.of(fetched, observed.volumes()), active.plan().components());
     return objects.stream()
         .map(additions::complete)
         .map(new EvictionLimits(fetched.assessment(), active)::complete)

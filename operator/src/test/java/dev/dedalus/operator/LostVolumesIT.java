@@ -90,7 +90,7 @@ class LostVolumesIT {
 
   @Test
   @Tag("slow-operator")
-  void aReplacedClaimIsReportedForAnImageThatCannotCheck() throws Exception {
+  void aReplacedClaimIsReportedForASilentNode() throws Exception {
     volumes.run(spec(6, ""));
     volumes.awaitRecordEntry("started.replica-0-0");
 
@@ -99,7 +99,7 @@ class LostVolumesIT {
     operator.awaitEvent("ClaimReplaced", claim);
     operator.makeReady(NAME);
     String message = volumes.await(ConditionType.Degraded, Reason.VolumeReplaced);
-    assertContains(message, claim, "newer node image");
+    assertContains(message, claim, "access to port 9400");
     operator.apply(
         NAME, spec(6, "durability: {acceptDataLoss: ['" + message.split("\"", -1)[1] + "']}"));
     awaitNotDegraded();

@@ -221,7 +221,7 @@ public enum Reason {
       "Wait, and do not stop another node until this node is ready."),
   VolumeReplaced(
       Degraded,
-      "The claim of a node was replaced, and the node's image is too old to check for a loss.",
+      "The claim of a node was replaced, and the node has not reported whether it has recovered.",
       "See [Failures](../operate/failures.md)."),
   VolumeUnbound(
       Degraded,

@@ -96,10 +96,6 @@ record ClaimTemplateUpdate(
     api.update(
         volumes,
         record ->
-            record
-                .with(VolumeRecord.REPLACING, set == null ? null : set.getMetadata().getName())
-                .with(
-                    VolumeRecord.REPLACING_UNMOUNTED,
-                    set == null || NodeTemplates.mountsRecord(set) ? null : "true"));
+            record.with(VolumeRecord.REPLACING, set == null ? null : set.getMetadata().getName()));
   }
 }

@@ -43,14 +43,12 @@ record DiskReports(List<Claim> claims, List<Pod> pods, PodAnswers answers, Volum
     for (VolumeSet.Member member : volumes.members()) {
       Optional<Pod> pod = Optional.ofNullable(byClaim.get(member.claim()));
       boolean isReady = pod.filter(Readiness::isPodReady).isPresent();
-      boolean mounts = pod.filter(one -> NodeTemplates.mountsRecord(one.getSpec())).isPresent();
       if (!isReady || isOpen.test(member)) {
         disks.add(
             new NodeDisk(
                 member,
                 uid.apply(member),
                 isReady,
-                mounts,
                 pod.flatMap(answers::current).flatMap(PodAnswer::storage)));
       }
     }

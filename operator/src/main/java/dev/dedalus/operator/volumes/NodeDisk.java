@@ -5,6 +5,7 @@ import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.ProtocolEvent;
+import dev.dedalus.operator.build.Ports;
 import dev.dedalus.operator.fetch.PodProblem;
 import dev.dedalus.value.Sha256;
 import java.util.ArrayList;
@@ -15,14 +16,12 @@ import java.util.Optional;
  * One observation of a node's disk, and the conclusions from it.
  *
  * @param claimUid empty while the claim does not exist
- * @param mountsRecord whether the node can read that it has started before
  * @param status empty if the node did not report one
  */
 record NodeDisk(
     VolumeSet.Member member,
     Optional<String> claimUid,
     boolean isReady,
-    boolean mountsRecord,
     Optional<StorageStatus> status) {
   private static final int LOSS_ID_BYTES = 6;
 
@@ -76,8 +75,7 @@ record NodeDisk(
       updated = updated.with(started, claimUid.get());
     }
     boolean nodeHasChecked =
-        mountsRecord
-            && status.filter(disk -> disk.state() == StorageStatus.State.INTACT).isPresent();
+        status.filter(disk -> disk.state() == StorageStatus.State.INTACT).isPresent();
     if (nodeHasChecked || updated.get(replacedKey(member)).filter(record::isAccepted).isPresent()) {
       updated = updated.with(replacedKey(member), null);
     }
@@ -110,7 +108,7 @@ record NodeDisk(
     if (loss().isPresent()) {
       return Optional.of(reported(record, loss().get()));
     }
-    // A node that mounts the record and is still starting will report for itself.
+    // A node that is still starting will report for itself.
     return record
         .get(replacedKey(member))
         .filter(_ -> isReady)
@@ -118,9 +116,10 @@ record NodeDisk(
             problem(
                 Reason.VolumeReplaced,
                 replaced()
-                    + ". The node has started without checking for a loss, so the protocol may"
-                    + " tolerate one failure less. That check needs a newer node image: set"
-                    + " spec.plan.nodeImage to Follow. To dismiss this warning, "
+                    + ". The node has not reported whether it has recovered, so the protocol may"
+                    + " tolerate one failure less. Allow the operator's access to port "
+                    + Ports.HEALTH
+                    + ". To dismiss this warning, "
                     + howToAccept(id)));
   }
 

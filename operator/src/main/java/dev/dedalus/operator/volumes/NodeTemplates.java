@@ -6,7 +6,6 @@ import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.fetch.Fetched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
@@ -17,10 +16,8 @@ import java.util.Optional;
  *
  * @param existing the protocol's own StatefulSets
  * @param settings apply to StatefulSets that do not exist yet
- * @param unmounted a missing StatefulSet whose pods still run and do not mount the record
  */
-public record NodeTemplates(
-    List<StatefulSet> existing, ClaimSettings settings, Optional<String> unmounted) {
+public record NodeTemplates(List<StatefulSet> existing, ClaimSettings settings) {
   /** An entry that every volume record has. */
   public static final String REQUIRED_RECORD = VolumeRecord.CLAIMS;
 
@@ -43,11 +40,7 @@ public record NodeTemplates(
             volumes,
             observed.claims(),
             observed.record(volumes),
-            fetched.ownSets()),
-        observed
-            .record(volumes)
-            .filter(record -> record.get(VolumeRecord.REPLACING_UNMOUNTED).isPresent())
-            .flatMap(record -> record.get(VolumeRecord.REPLACING)));
+            fetched.ownSets()));
   }
 
   /** Returns any object other than a StatefulSet with volumes unchanged. */
@@ -63,31 +56,13 @@ public record NodeTemplates(
             .filter(set -> set.getMetadata().getName().equals(name))
             .filter(set -> !set.getSpec().getVolumeClaimTemplates().isEmpty())
             .findFirst();
-    // Changing the template restarts the pods, so that waits until a new image restarts them.
-    boolean mounts =
-        actual
-            .map(set -> mountsRecord(set) || !image(set).equals(image(desired)))
-            .orElse(!unmounted.equals(Optional.of(name)));
     StatefulSet sized =
         withSettings(desired, actual.map(set -> ClaimSettings.of(template(set))).orElse(settings));
-    return mounts ? withRecoveryTime(withRecord(sized, volumeSet)) : sized;
+    return withRecoveryTime(withRecord(sized, volumeSet));
   }
 
   static PersistentVolumeClaim template(StatefulSet set) {
     return set.getSpec().getVolumeClaimTemplates().getFirst();
-  }
-
-  static boolean mountsRecord(StatefulSet set) {
-    return mountsRecord(set.getSpec().getTemplate().getSpec());
-  }
-
-  static boolean mountsRecord(PodSpec pod) {
-    return pod.getVolumes().stream().anyMatch(volume -> volume.getName().equals(VOLUME));
-  }
-
-  /** Returns the node image of a StatefulSet. */
-  public static String image(StatefulSet set) {
-    return set.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage();
   }
 
   private static StatefulSet withSettings(StatefulSet set, ClaimSettings settings) {

@@ -44,9 +44,6 @@ record VolumeRecord(String name, Map<String, String> data, Map<String, String> b
   /** The StatefulSet that the operator is recreating with another claim template. */
   static final String REPLACING = "replacing";
 
-  /** Present if the pods of that StatefulSet do not mount this record. */
-  static final String REPLACING_UNMOUNTED = "replacing-unmounted";
-
   /** The number of the latest cutover attempt that may have fenced the nodes on these volumes. */
   static final String CUTOVER_ATTEMPT = "cutover-attempt";
 

@@ -3,7 +3,6 @@ package dev.dedalus.operator.volumes;
 import dev.dedalus.operator.build.Blueprint;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** The volumes of a new protocol. */
@@ -13,6 +12,6 @@ public final class FirstVolumes {
   /** Returns a function that adds the volume record to the objects of a blueprint. */
   public static UnaryOperator<HasMetadata> of(Blueprint blueprint) {
     ClaimSettings settings = ClaimSettings.of(blueprint.spec().durability(), List.of());
-    return new NodeTemplates(List.of(), settings, Optional.empty())::complete;
+    return new NodeTemplates(List.of(), settings)::complete;
   }
 }

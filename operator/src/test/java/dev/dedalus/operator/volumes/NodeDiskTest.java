@@ -21,7 +21,7 @@ class NodeDiskTest {
   }
 
   private static NodeDisk disk(String uid, boolean isReady, Optional<StorageStatus> status) {
-    return new NodeDisk(NODE, Optional.of(uid), isReady, true, status);
+    return new NodeDisk(NODE, Optional.of(uid), isReady, status);
   }
 
   @Test
@@ -50,11 +50,11 @@ class NodeDiskTest {
   }
 
   @Test
-  void onlyANodeThatMountsTheRecordCanVouchForANewClaim() {
+  void onlyANodeThatReportsCanVouchForANewClaim() {
     Optional<StorageStatus> intact = status(StorageStatus.State.INTACT);
-    NodeDisk mounted = disk("second", true, intact);
-    NodeDisk unmounted = new NodeDisk(NODE, Optional.of("second"), true, false, intact);
-    assertEquals(Optional.empty(), mounted.problem(mounted.update(started)));
-    assertTrue(unmounted.problem(unmounted.update(started)).isPresent());
+    NodeDisk reporting = disk("second", true, intact);
+    NodeDisk silent = disk("second", true, Optional.empty());
+    assertEquals(Optional.empty(), reporting.problem(reporting.update(started)));
+    assertTrue(silent.problem(silent.update(started)).isPresent());
   }
 }

@@ -1,7 +1,6 @@
 package dev.dedalus.operator.volumes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.health.StorageRecords;
 import dev.dedalus.operator.build.Blueprint;
@@ -11,9 +10,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NodeTemplatesTest {
@@ -21,8 +18,7 @@ class NodeTemplatesTest {
   private final ClaimSettings large =
       ClaimSettings.of(blueprint.spec().durability(), List.of(TestVolumes.claim("grown", "7Gi")));
 
-  /** As an operator without volume records has built it. */
-  private final StatefulSet released =
+  private final StatefulSet built =
       DesiredObjects.of(blueprint).stream()
           .filter(StatefulSet.class::isInstance)
           .map(StatefulSet.class::cast)
@@ -31,20 +27,18 @@ class NodeTemplatesTest {
           .orElseThrow();
 
   private StatefulSet complete(StatefulSet desired, StatefulSet... existing) {
-    return (StatefulSet)
-        new NodeTemplates(List.of(existing), large, Optional.empty()).complete(desired);
+    return (StatefulSet) new NodeTemplates(List.of(existing), large).complete(desired);
   }
 
   @Test
   void anExistingSetStaysExactlyAsItIs() {
-    assertEquals(released, complete(released, released));
-    StatefulSet created = complete(released);
-    assertEquals(created, complete(released, created));
+    StatefulSet created = complete(built);
+    assertEquals(created, complete(built, created));
   }
 
   @Test
   void aNewSetMountsItsRecordAndIsNotSmallerThanTheCurrentClaims() {
-    StatefulSet created = complete(released);
+    StatefulSet created = complete(built);
     PodSpec pod = created.getSpec().getTemplate().getSpec();
     Container node = pod.getContainers().getFirst();
     assertEquals(
@@ -58,7 +52,7 @@ class NodeTemplatesTest {
   @Test
   void aNewSetHasAnHourToRecover() {
     Probe probe =
-        complete(released)
+        complete(built)
             .getSpec()
             .getTemplate()
             .getSpec()
@@ -66,20 +60,5 @@ class NodeTemplatesTest {
             .getFirst()
             .getStartupProbe();
     assertEquals(3_600, probe.getPeriodSeconds() * probe.getFailureThreshold());
-  }
-
-  @Test
-  void aNewImageBringsTheMount() {
-    StatefulSet upgraded = new StatefulSetBuilder(released).build();
-    upgraded.getSpec().getTemplate().getSpec().getContainers().getFirst().setImage("newer");
-    assertTrue(NodeTemplates.mountsRecord(complete(upgraded, released)));
-  }
-
-  @Test
-  void aSetThatAdoptsRunningPodsKeepsTheirTemplate() {
-    NodeTemplates templates =
-        new NodeTemplates(List.of(), large, Optional.of(released.getMetadata().getName()));
-    StatefulSet replaced = (StatefulSet) templates.complete(released);
-    assertEquals(released.getSpec().getTemplate(), replaced.getSpec().getTemplate());
   }
 }
