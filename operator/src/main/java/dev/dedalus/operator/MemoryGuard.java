@@ -106,7 +106,7 @@ record MemoryGuard(Observation observed, PlanResource active) {
     return Optional.of(new Applied.Held(Reason.MemoryTooSmall, message));
   }
 
-  /** A node that is ready without naming a size has an earlier image, and never names one. */
+  /** If the health port of a ready node is unreachable, the recorded size decides. */
   private Optional<Applied.Held> waitForReport(StatefulSet actual) {
     boolean hasReported =
         reports(actual)

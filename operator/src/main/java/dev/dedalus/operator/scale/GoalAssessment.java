@@ -27,7 +27,7 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
     if (goal().isPresent() && capacityMin() >= goal().getAsDouble()) {
       String figures = format("the pods can serve at least %,.0f requests/s", capacityMin());
       return Optional.of(
-          finding(
+          new GoalReport(
               Reason.CapacitySufficient, "measurements confirm spec.goals.throughput", figures));
     }
     return load.saturatedNode()
@@ -51,7 +51,7 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
   }
 
   private GoalReport ofFullStorage() {
-    return finding(
+    return new GoalReport(
         Reason.StorageFull,
         "routers reject requests with 507; "
             + (isGrowing
@@ -69,7 +69,7 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
     String bottleneck = "a node of " + node.part() + " is saturated";
     OptionalDouble hot = plan.hotKeyShare(node, load);
     if (hot.isPresent()) {
-      return finding(
+      return new GoalReport(
           Reason.HotKey,
           bottleneck + ", and a split would not divide its requests; spread them over more keys",
           format(
@@ -77,14 +77,14 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
               figures(node), 100 * hot.getAsDouble()));
     }
     if (isFutile) {
-      return finding(
+      return new GoalReport(
           Reason.ScalingIneffective,
           bottleneck
               + ", and more nodes did not raise the throughput, so the autoscaler waits for the"
               + " load to change; look for expensive requests on few keys",
           figures(node));
     }
-    return finding(
+    return new GoalReport(
         Reason.NodesSaturated, bottleneck + "; " + nodeRemedy(node), figures(node) + patch(node));
   }
 
@@ -132,7 +132,7 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
 
   private GoalReport ofRouter(PodLoad router) {
     if (plan.hasSaturatedHome(load)) {
-      return finding(
+      return new GoalReport(
           Reason.RoutersSaturated,
           "requests with idempotency keys saturate the routers with which the plan started; "
               + (goal().isPresent()
@@ -142,13 +142,13 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
     }
     int needed = routersNeeded();
     if (needed <= load.routers().count()) {
-      return finding(
+      return new GoalReport(
           Reason.RoutersSaturated,
           "a router is saturated while others have room; spread the requests over more"
               + " connections",
           figures(router));
     }
-    return finding(
+    return new GoalReport(
         Reason.RoutersSaturated,
         "the routers are saturated; " + routerRemedy(needed),
         format("%s, and %d routers are needed", figures(router), needed));
@@ -170,20 +170,20 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
   private Optional<GoalReport> impairment() {
     return first(PodLoad.State.STARVED)
         .map(node ->
-            finding(
+            new GoalReport(
                 Reason.CpuStarved,
                 "a node waits for a core of its host; raise the CPU request of its pod",
                 figures(node)))
         .or(() ->
             first(PodLoad.State.SLOW_DISK)
                 .map(node ->
-                    finding(
+                    new GoalReport(
                         Reason.SlowDisk,
                         "a node mostly waits for slow fsyncs; use faster volumes",
                         figures(node))))
         .or(() ->
             Optional.of(
-                    finding(
+                    new GoalReport(
                         Reason.RequestsFailing,
                         "routers reject requests or time out although no pod is saturated",
                         ""))
@@ -196,16 +196,9 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
 
   private GoalReport ofCalmLoad() {
     return goal().isPresent()
-        ? finding(Reason.LoadTooLow, "the load is too low to confirm spec.goals.throughput", "")
-        : finding(Reason.KeepingUp, "no pod is saturated", "");
-  }
-
-  private GoalReport finding(Reason reason, String summary, String figures) {
-    boolean lacksKeys = plan.isShardable() && load.keys().isEmpty();
-    return new GoalReport(
-        reason,
-        summary + (lacksKeys ? "; detecting hot keys needs a newer node image" : ""),
-        figures);
+        ? new GoalReport(
+            Reason.LoadTooLow, "the load is too low to confirm spec.goals.throughput", "")
+        : new GoalReport(Reason.KeepingUp, "no pod is saturated", "");
   }
 
   private String figures(PodLoad pod) {

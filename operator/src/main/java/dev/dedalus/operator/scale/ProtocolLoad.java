@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param perSecond the answered requests of all routers, or the sent ones if none has a reply
  * @param hasLostRequests whether routers rejected requests for overload, or requests timed out
  * @param exceedsQuota whether routers rejected requests because of a storage quota
- * @param keys empty if the program has no shard key, or the node image does not sample keys
+ * @param keys empty if the program has no shard key, or no router has reported its sample
  */
 record ProtocolLoad(
     Instant time,

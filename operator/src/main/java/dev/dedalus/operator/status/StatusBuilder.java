@@ -302,7 +302,7 @@ public final class StatusBuilder {
         : "; "
             + pods
             + " of them do not report their connections, so the status and restarts rely on"
-            + " their readiness. The reports need a newer node image, and the operator's access to port "
+            + " their readiness. The reports need the operator's access to port "
             + Ports.HEALTH;
   }
 

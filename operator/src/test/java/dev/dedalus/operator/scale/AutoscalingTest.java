@@ -15,7 +15,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.ObjectLabels;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -171,21 +170,6 @@ class AutoscalingTest {
     store.load.hasHiddenSkew = false;
     store.offer(3 * CAPACITY, 3);
     assertEquals(4, store.status().shards());
-  }
-
-  @Test
-  void anEarlierNodeImageScalesWithoutTheCheckForHotKeys() {
-    ScalingScenario store = autoscaled(SMALL_NODES);
-    store.load.samplesKeys = false;
-    List<Pod> pods = store.protocol.pods();
-    store.offer(10, 5);
-    assertEquals(pods, store.protocol.pods());
-    assertEquals(
-        "no pod is saturated; detecting hot keys needs a newer node image",
-        store.assertGoal("True", Reason.KeepingUp));
-
-    store.offer(1.05 * CAPACITY, 6);
-    assertEquals("2s 2p", store.size());
   }
 
   @Test

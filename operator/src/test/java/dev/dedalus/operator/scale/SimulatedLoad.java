@@ -54,9 +54,6 @@ public final class SimulatedLoad {
   /** The stored answers, in budgets of one node. From seven eighths on, requests get 507. */
   public volatile double answers;
 
-  /** False for a node image that does not sample keys. */
-  public volatile boolean samplesKeys = true;
-
   public volatile double timeoutsPerSecond;
 
   /** The stored data, in quotas of one node. */
@@ -185,7 +182,7 @@ public final class SimulatedLoad {
         "dedalus_router_request_errors_total{kind=\"quota\"}", answerShare >= 0.875 ? received : 0);
     rates.put("dedalus_router_requests_replied_total", perSecond);
     rates.put("dedalus_router_requests_timed_out_total", timeoutsPerSecond);
-    for (int range = 0; samplesKeys && range < RANGES; range++) {
+    for (int range = 0; range < RANGES; range++) {
       rates.put(
           "dedalus_router_key_samples_total{range=\"" + range + "\"}",
           perSecond / 16 * ((range == 0 ? hotShare : 0) + (1 - hotShare) / RANGES));

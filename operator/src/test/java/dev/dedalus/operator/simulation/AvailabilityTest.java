@@ -97,7 +97,7 @@ class AvailabilityTest {
             true,
             "pods: {podTemplate: {labels: {app.kubernetes.io/name: shop, app.kubernetes.io/instance: store}}}");
     assertTrue(
-        earlier.awaitReason(ConditionType.Ready, Reason.AllReady).contains("newer node image"));
+        earlier.awaitReason(ConditionType.Ready, Reason.AllReady).contains("access to port 9400"));
     assertTrue(
         earlier
             .awaitReason(ConditionType.PlanAccepted, Reason.Certified)
