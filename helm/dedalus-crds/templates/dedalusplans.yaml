@@ -209,7 +209,7 @@ spec:
                           type: array
                       type: object
                     podDefaults:
-                      description: "The version of the defaults for the plan's pods, such as their memory requests. It stays the same when the operator is upgraded, so that no pod restarts. If absent, it is 1."
+                      description: "The version of the defaults for pods with which the plan was made. The operator ignores it, and gives all pods the current defaults."
                       type: integer
                     predicted:
                       description: The planner's predictions for the plan.

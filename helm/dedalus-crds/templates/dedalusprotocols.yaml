@@ -275,7 +275,7 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                                 minimum: 0
                                 pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
-                              description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, from 50m to one core."
+                              description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, from 50m to one core."
                               maxProperties: 8
                               type: object
                           type: object
@@ -467,7 +467,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                             minimum: 0
                             pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
-                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, from 50m to one core."
+                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, from 50m to one core."
                           maxProperties: 8
                           type: object
                       type: object
@@ -609,7 +609,7 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                               minimum: 0
                               pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
-                            description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, from 50m to one core."
+                            description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, from 50m to one core."
                             maxProperties: 8
                             type: object
                         type: object
@@ -918,7 +918,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                             minimum: 0
                             pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
-                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, from 50m to one core."
+                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, from 50m to one core."
                           maxProperties: 8
                           type: object
                       type: object
@@ -996,7 +996,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                             minimum: 0
                             pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
-                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, from 50m to one core."
+                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, from 50m to one core."
                           maxProperties: 8
                           type: object
                       type: object

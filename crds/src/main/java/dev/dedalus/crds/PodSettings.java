@@ -24,7 +24,7 @@ public record PodSettings(
       @JsonPropertyDescription(
               "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are"
                   + " 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests"
-                  + " its memory limit. Plans of earlier releases request 128Mi."
+                  + " its memory limit."
                   + " With a throughput goal or a target of the autoscaler, the default CPU"
                   + " request is the pod's predicted load plus 25%, from 50m to one core.")
           @Quantity

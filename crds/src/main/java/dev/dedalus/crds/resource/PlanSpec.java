@@ -165,9 +165,8 @@ public record PlanSpec(
           @JsonInclude(JsonInclude.Include.NON_NULL)
           @Nullable PlannedReplication replication,
       @JsonPropertyDescription(
-              "The version of the defaults for the plan's pods, such as their memory requests. It"
-                  + " stays the same when the operator is upgraded, so that no pod restarts. If"
-                  + " absent, it is 1.")
+              "The version of the defaults for pods with which the plan was made. The operator ignores it,"
+                  + " and gives all pods the current defaults.")
           @JsonInclude(JsonInclude.Include.NON_NULL)
           @Nullable Integer podDefaults,
       @JsonPropertyDescription(
@@ -182,11 +181,6 @@ public record PlanSpec(
     @SuppressWarnings("NullAway") // what a document leaves out is null
     public PlanContent {
       fragileAnswers = fragileAnswers == null ? List.of() : List.copyOf(fragileAnswers);
-    }
-
-    /** Whether the plan was made before pods had a second version of their defaults. */
-    public boolean hasFirstPodDefaults() {
-      return podDefaults == null || podDefaults == 1;
     }
 
     /** The same plan with what it is to do once it runs. */

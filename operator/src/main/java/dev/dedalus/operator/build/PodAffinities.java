@@ -87,9 +87,7 @@ public final class PodAffinities {
             .filter(PlannedPart::hasLogs)
             .map(part -> ObjectLabels.value(part.name()))
             .toList();
-    if (blueprint.plan().hasFirstPodDefaults()
-        || anchors.isEmpty()
-        || anchors.size() == parts.size()) {
+    if (anchors.isEmpty() || anchors.size() == parts.size()) {
       return term;
     }
     return new PodAffinityTermBuilder(term)

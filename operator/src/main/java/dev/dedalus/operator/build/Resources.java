@@ -24,7 +24,6 @@ final class Resources {
   private static final int MILLIS_MIN = 50;
   private static final int MILLIS_MAX = 1000;
   private static final double MARGIN = 1.25;
-  private static final Quantity MEMORY_FIRST = new Quantity("128Mi");
   private static final Quantity MEMORY = new Quantity("256Mi");
   private static final Quantity MEMORY_MAX = new Quantity("512Mi");
 
@@ -50,9 +49,7 @@ final class Resources {
         goal == null && target != null
             ? withMargin(target.getOrDefault(part, 0.0))
             : cpu(microsPerRequest, goal));
-    if (blueprint.plan().hasFirstPodDefaults()) {
-      requests.put("memory", MEMORY_FIRST);
-    } else if (!hasWal) {
+    if (!hasWal) {
       requests.put("memory", MEMORY);
     }
     return new ResourceRequirementsBuilder()

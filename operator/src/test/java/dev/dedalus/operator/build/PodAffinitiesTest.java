@@ -42,24 +42,22 @@ class PodAffinitiesTest {
   }
 
   @Test
-  void inANewPlanOnlyPartsWithVolumesChooseTheZone() {
+  void onlyPartsWithVolumesChooseTheZone() {
     String instance = "dedalus.dev/instance In [0]";
     List<String> anchored = List.of(instance, "dedalus.dev/part In [store]");
-    assertEquals(List.of(anchored, anchored), joinedPods(2, true));
-    assertEquals(List.of(List.of(instance), List.of(instance)), joinedPods(1, true));
-    assertEquals(List.of(List.of(instance), List.of(instance)), joinedPods(2, false));
+    assertEquals(List.of(anchored, anchored), joinedPods(true));
+    assertEquals(List.of(List.of(instance), List.of(instance)), joinedPods(false));
   }
 
   /** The pods that each of two parts must join. The first part has no volume. */
-  private static List<List<String>> joinedPods(int podDefaults, boolean secondHasVolume) {
+  private static List<List<String>> joinedPods(boolean secondHasVolume) {
     String plan =
         """
-        podDefaults: %s
         components:
         - {name: front, component: store, instances: 3, partitions: 1, logs: false}
         - {name: store, component: store, instances: 3, partitions: 1, logs: %s}
         """
-            .formatted(podDefaults, secondHasVolume);
+            .formatted(secondHasVolume);
     Blueprint blueprint = FrozenPlans.blueprint("durable", "{zones: {spread: Required}}", plan);
     return blueprint.plan().components().stream()
         .map(part -> PodAffinities.ofNode(blueprint, part, 0).getPodAffinity())

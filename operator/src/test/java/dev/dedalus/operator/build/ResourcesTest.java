@@ -1,15 +1,12 @@
 package dev.dedalus.operator.build;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.dedalus.crds.PodSettings;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.operator.FrozenPlans;
-import dev.dedalus.operator.Samples;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,9 +29,10 @@ class ResourcesTest {
   }
 
   @Test
-  void onlyAPlanOfAnEarlierOperatorKeepsTheFirstRequests() throws IOException {
-    assertEquals(List.of("128Mi/512Mi", "128Mi/512Mi"), nodeAndRouter("durable", "{}", "{}"));
-    assertFalse(Samples.blueprint(Samples.text("quorum-write")).plan().hasFirstPodDefaults());
+  void aPlanOfAnEarlierOperatorGetsTheSameRequests() {
+    for (String stored : List.of("{}", "{podDefaults: 1}")) {
+      assertEquals(List.of("512Mi/512Mi", "256Mi/512Mi"), nodeAndRouter("durable", "{}", stored));
+    }
   }
 
   private static List<String> nodeAndRouter(String plan, String spec, String planFields) {

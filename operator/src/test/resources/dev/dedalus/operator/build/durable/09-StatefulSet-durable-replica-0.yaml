@@ -138,7 +138,7 @@ spec:
             memory: "512Mi"
           requests:
             cpu: "50m"
-            memory: "128Mi"
+            memory: "512Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -129,7 +129,7 @@ spec:
             memory: "512Mi"
           requests:
             cpu: "500m"
-            memory: "128Mi"
+            memory: "256Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
