@@ -108,8 +108,7 @@ spec:
         - {name: tmp, mountPath: /tmp}
       volumes:
       - name: tmp
-        # Up to 768Mi hold the snapshots of nodes with an earlier image during a migration.
-        emptyDir: {sizeLimit: 832Mi}
+        emptyDir: {sizeLimit: 64Mi}
       {{- with .Values.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}

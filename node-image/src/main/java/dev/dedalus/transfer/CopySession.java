@@ -42,7 +42,6 @@ final class CopySession implements OfferedFile {
   private final Optional<DataNetwork> network;
   private final Optional<FileServer> server;
   private final RowWatch watch = new RowWatch();
-  private boolean hasWindows;
 
   /** The latest copy, which the threads of direct connections read too. */
   private volatile Optional<Disk.DiskFile> offered = Optional.empty();
@@ -66,15 +65,18 @@ final class CopySession implements OfferedFile {
 
   private void serve() throws IOException {
     String asked = connection.readLine();
-    hasWindows = Greeting.answer(asked, connection, network);
-    if (hasWindows) {
+    boolean isGreeted = Greeting.answer(asked, connection, network);
+    if (isGreeted) {
       do {
         asked = connection.readLine();
       } while (watch.read(asked));
     }
     Optional<CopyReporter> reporter = CopyReporter.of(asked, connection);
-    if (asked.equals(TransferProtocol.COPY) || reporter.isPresent()) {
+    boolean wantsCopy = asked.equals(TransferProtocol.COPY) || reporter.isPresent();
+    if (wantsCopy && isGreeted) {
       copies(reporter);
+    } else if (wantsCopy) {
+      connection.writeLine(TransferProtocol.FAILED + Greeting.MISSING);
     } else if (asked.startsWith(TransferProtocol.RESTORE) || asked.equals(TransferProtocol.PING)) {
       connection.writeLine(TransferProtocol.RUNS);
     }
@@ -98,9 +100,6 @@ final class CopySession implements OfferedFile {
     connection.setReadTimeout(NEXT_MILLIS_MAX);
     while (true) {
       String line = connection.readLine();
-      if (!hasWindows) {
-        return line;
-      }
       if (line.startsWith(TransferProtocol.GRANT)) {
         connection.writeLine(grant(line.substring(TransferProtocol.GRANT.length())));
       } else if (!line.equals(TransferProtocol.WAIT) && !connection.answerRead(line, this)) {
@@ -158,9 +157,6 @@ final class CopySession implements OfferedFile {
     offered = Optional.of(file);
     watch.report(this, connection);
     connection.writeLine(TransferProtocol.BYTES + file.size());
-    if (!hasWindows) {
-      file.copyTo(connection.out());
-    }
   }
 
   private void withdraw() {

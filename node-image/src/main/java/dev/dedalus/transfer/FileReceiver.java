@@ -21,20 +21,14 @@ final class FileReceiver implements Closeable {
   private static final long REPORT_BYTES = 4L * TransferConnection.WINDOW_BYTES;
 
   private final TransferConnection coordinator;
-  private final boolean hasWindows;
   private final Optional<DataNetwork> network;
 
   /** One entry for each source node, because a failure closes all connections. */
   private final Map<DataLink, TransferConnection> sources = new LinkedHashMap<>();
 
-  /**
-   * Creates the receiver of a connection, which it does not close.
-   *
-   * @param hasWindows whether the connection has version 2
-   */
-  FileReceiver(TransferConnection coordinator, boolean hasWindows, Optional<DataNetwork> network) {
+  /** Creates the receiver of a connection, which it does not close. */
+  FileReceiver(TransferConnection coordinator, Optional<DataNetwork> network) {
     this.coordinator = coordinator;
-    this.hasWindows = hasWindows;
     this.network = network;
   }
 
@@ -67,10 +61,6 @@ final class FileReceiver implements Closeable {
   }
 
   private void receiveRelayed(long size, ReceivedFile file) throws IOException {
-    if (!hasWindows) {
-      coordinator.receive(size, file);
-      return;
-    }
     byte[] window = TransferConnection.windowFor(size);
     for (long at = 0; at < size; at += window.length) {
       file.write(window, 0, coordinator.readWindow(size, at, window));

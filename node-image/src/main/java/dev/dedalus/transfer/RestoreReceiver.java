@@ -157,16 +157,13 @@ public final class RestoreReceiver implements Closeable {
   public Optional<DeltaReceiver> await() throws IOException {
     while (true) {
       TransferConnection connection = new TransferConnection(server.accept(), SILENCE_MILLIS_MAX);
-      FileReceiver files = new FileReceiver(connection, false, Optional.empty());
+      Optional<DataNetwork> own = network.get();
+      FileReceiver files = new FileReceiver(connection, own);
       Outcome outcome = Outcome.WAIT;
       try {
         String asked = connection.readLine();
-        Optional<DataNetwork> own = network.get();
-        if (Greeting.answer(asked, connection, own)) {
-          files = new FileReceiver(connection, true, own);
-          asked = connection.readLine();
-        }
-        outcome = serve(asked, files);
+        boolean isGreeted = Greeting.answer(asked, connection, own);
+        outcome = serve(isGreeted ? connection.readLine() : asked, isGreeted, files);
       } catch (IOException gone) {
         if (server.isClosed()) {
           throw gone;
@@ -211,7 +208,7 @@ public final class RestoreReceiver implements Closeable {
   }
 
   /** Serves one connection from a coordinator. */
-  private Outcome serve(String asked, FileReceiver files) throws IOException {
+  private Outcome serve(String asked, boolean isGreeted, FileReceiver files) throws IOException {
     TransferConnection connection = files.coordinator();
     if (!asked.equals(TransferProtocol.RESTORE + backup)) {
       connection.writeLine(
@@ -238,6 +235,9 @@ public final class RestoreReceiver implements Closeable {
     conversion = lines.conversion();
     if (line.startsWith(TransferProtocol.COPIES)) {
       try {
+        if (!isGreeted) {
+          throw new IOException(Greeting.MISSING);
+        }
         copies =
             Math.clamp(
                 TransferConnection.number(line, TransferProtocol.COPIES), 0, Integer.MAX_VALUE);

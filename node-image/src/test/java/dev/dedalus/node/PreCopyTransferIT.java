@@ -92,7 +92,7 @@ class PreCopyTransferIT {
       early.begin(names(from), Endpoint.at(copies));
       for (int pass = 0; pass < DELTAS; pass++) {
         clients.await(REQUESTS);
-        early.follow();
+        early.transferDelta();
         assertTrue(ready.stream().noneMatch(Future::isDone));
       }
       early.release();

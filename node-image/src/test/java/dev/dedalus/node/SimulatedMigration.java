@@ -6,7 +6,6 @@ import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.ShardHost;
-import dev.dedalus.admin.transfer.Spool;
 import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
@@ -29,6 +28,7 @@ import dev.dedalus.transfer.SimulatedScheduler.SimulatedProcess;
 import dev.dedalus.value.Value.NodeValue;
 import dev.dedalus.wal.SimulatedDisk.PowerFailure;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +51,7 @@ final class SimulatedMigration implements AutoCloseable {
   private static final int SLICES_MAX = 128;
   private static final int CALLS_MAX = 40;
   private static final int WAITS_MAX = 6;
+  private static final int OBSTACLE_WAITS_MAX = 100;
   private static final int LAG_TURNS = 10;
   private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -112,7 +113,7 @@ final class SimulatedMigration implements AutoCloseable {
   private final SplittableRandom random;
   private final SimulatedScheduler scheduler;
 
-  /** Empty if the old routers stop instead, as they do for released node images. */
+  /** Empty if the old routers stop instead, which tests the transfer and routers without fences. */
   private final Optional<SimulatedCutover> cutover;
 
   private final SimulatedDataNetwork network;
@@ -277,7 +278,7 @@ final class SimulatedMigration implements AutoCloseable {
 
   private void coordinate(boolean calm) throws IOException {
     TransferContext context =
-        new TransferContext(scheduler, new Spool(0), Optional.empty(), _ -> note(Event.RELAY));
+        new TransferContext(scheduler, Optional.empty(), _ -> note(Event.RELAY));
     RestoreCoordinator restore =
         new RestoreCoordinator(SimulatedTarget.ID, targetNames, targetPorts, conversion, context);
     if (after.isPresent()) {
@@ -312,11 +313,22 @@ final class SimulatedMigration implements AutoCloseable {
       }
       from.routers().set(mistake == Mistake.LATE_CUTOVER);
       if (mistake != Mistake.NO_LAST_DELTA) {
-        transfer.follow();
+        copyLastChanges(transfer);
       }
       awaitCommit();
       commit();
       transfer.release();
+    }
+  }
+
+  private void copyLastChanges(PreCopyTransfer transfer) throws IOException {
+    transfer.transferDelta();
+    for (int waits = 0; transfer.obstacle().isPresent(); waits++) {
+      if (waits == OBSTACLE_WAITS_MAX) {
+        throw transfer.postponed(Duration.ofNanos(waits * WAIT_NANOS), transfer.obstacle().get());
+      }
+      scheduler.sleep(WAIT_NANOS);
+      transfer.transferDelta();
     }
   }
 

@@ -114,7 +114,7 @@ class StartupProbesIT {
       if (migrates) {
         try (PreCopyTransfer transfer = new PreCopyTransfer(target, Optional.empty(), List.of())) {
           transfer.begin(hosts, source);
-          transfer.follow();
+          transfer.transferDelta();
           transfer.release();
         }
       } else {

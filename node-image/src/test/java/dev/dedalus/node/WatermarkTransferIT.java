@@ -132,9 +132,9 @@ class WatermarkTransferIT {
             List.of())) {
       transfer.begin(Backup.hosts(old.plan().placement()), sources(old.plan(), old.nodes()));
       old.put(0, 1, 7, 8, 9);
-      transfer.follow();
+      transfer.transferDelta();
       fill(old);
-      transfer.follow();
+      transfer.transferDelta();
       transfer.release();
     }
     for (Future<NodeProcess> node : started) {

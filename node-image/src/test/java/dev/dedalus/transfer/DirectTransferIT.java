@@ -19,7 +19,6 @@ import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.admin.transfer.ShardHost;
-import dev.dedalus.admin.transfer.Spool;
 import dev.dedalus.admin.transfer.TlsNetwork;
 import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.admin.transfer.TransferContext;
@@ -146,7 +145,7 @@ class DirectTransferIT {
   }
 
   private TransferContext context(Optional<DataNetwork> network) {
-    return new TransferContext(Scheduler.SYSTEM, new Spool(0), network, warnings::add);
+    return new TransferContext(Scheduler.SYSTEM, network, warnings::add);
   }
 
   private Map<String, Endpoint> serve(Set<String> names, Function<String, PausableNode> node)
@@ -228,10 +227,9 @@ class DirectTransferIT {
     assertEquals(2, warnings.size(), warnings::toString);
   }
 
-  /** The rows come from the source's own report in version 2, and from the files in version 1. */
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void positionsAreExactInEveryRound(int version) throws IOException {
+  /** The rows come from the source's own report, because the files bypass the coordinator. */
+  @Test
+  void positionsAreExactInEveryRound() throws IOException {
     try (StoredReplicas replicas = new StoredReplicas();
         PreCopyTransfer transfer =
             new PreCopyTransfer(
@@ -243,7 +241,7 @@ class DirectTransferIT {
       replicas.insert(0, "data", Value.of(1), Value.of("x".repeat(3_000_000)));
       replicas.insert(0, "log", Value.of(1), Value.of("first"));
       replicas.insert(1, "loading");
-      transfer.begin(hosts, version == 1 ? Version1Endpoint.of(old) : old);
+      transfer.begin(hosts, old);
       assertEquals(
           Optional.of("shard 1 of replica[1] is receiving a state transfer"), transfer.obstacle());
       replicas.delete(1, "loading");
@@ -259,7 +257,7 @@ class DirectTransferIT {
       replicas.delete(0, "log", Value.of(1), Value.of("first"));
       transfer.transferDelta();
       assertEquals(Optional.empty(), transfer.obstacle());
-      assertEquals(version == 2, transfer.progress().relayedBytes() < 10_000);
+      assertTrue(transfer.progress().relayedBytes() < 10_000);
     }
   }
 
@@ -281,7 +279,7 @@ class DirectTransferIT {
         transfer.begin(hosts, transcript.record("source", old, "replica-0-1"));
         replicas.move(0, 6);
         replicas.move(1, 6);
-        transfer.follow();
+        transfer.transferDelta();
         transfer.release();
       }
       nodes.awaitTargets();

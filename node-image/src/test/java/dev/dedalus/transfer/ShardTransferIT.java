@@ -72,7 +72,7 @@ class ShardTransferIT {
       transfer.begin(sources.nodes(), nodes.serve(sources));
       for (int pass = 0; pass < 2; pass++) {
         var _ = sources.change(CHANGES, KEYS);
-        transfer.follow();
+        transfer.transferDelta();
       }
       transfer.release();
     }
@@ -96,7 +96,7 @@ class ShardTransferIT {
       transfer.begin(sources.nodes(), nodes.serve(sources));
       for (int pass = 0; pass < 4; pass++) {
         var _ = sources.change(CHANGES, keys);
-        transfer.follow();
+        transfer.transferDelta();
       }
       transfer.release();
     }
@@ -123,7 +123,9 @@ class ShardTransferIT {
       transfer.begin(sources.nodes(), nodes.serve(sources));
       var _ = sources.change(CHANGES, KEYS);
       assertTrue(
-          assertThrows(DueRowsException.class, transfer::follow).toString().contains("at least"));
+          assertThrows(DueRowsException.class, transfer::transferDelta)
+              .toString()
+              .contains("at least"));
     }
   }
 

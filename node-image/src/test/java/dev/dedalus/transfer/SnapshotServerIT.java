@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.Greeting;
 import dev.dedalus.admin.transfer.QueryPort;
 import dev.dedalus.admin.transfer.SnapshotClient;
+import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.admin.transfer.TransferProtocol;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -54,6 +56,20 @@ class SnapshotServerIT {
           assertEquals(List.of("stand", "go on", "stand"), told);
           assertThrows(IOException.class, first::requireStayedPaused);
         }
+      }
+    }
+  }
+
+  @Test
+  void aClientWithoutTheGreetingIsRefusedBeforeTheNodePauses() throws Exception {
+    try (SnapshotServer server = SnapshotServer.start(0, Optional.of(node))) {
+      InetSocketAddress address =
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port().orElseThrow());
+      try (TransferConnection client =
+          new TransferConnection(Endpoint.at(address).connect(30_000), 30_000)) {
+        client.writeLine(TransferProtocol.COPY);
+        assertEquals(TransferProtocol.FAILED + Greeting.MISSING, client.readLine());
+        assertEquals(List.of(), told);
       }
     }
   }

@@ -1,17 +1,13 @@
 package dev.dedalus.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.backup.BackupWriter;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.Listener;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
-import dev.dedalus.admin.transfer.Scheduler;
-import dev.dedalus.admin.transfer.Spool;
-import dev.dedalus.admin.transfer.TransferContext;
+import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.wal.DirectoryDisk;
@@ -23,15 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups and migrations through an {@link ImpatientTunnel}, while one end stalls. */
 @Timeout(300)
@@ -51,77 +44,56 @@ class TunnelIT {
     nodes.close();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void aBackupOutlastsAStalledDestination(int version) throws IOException {
-    backUp(version, BYTES, UNREAD_MAX);
+  @Test
+  void aBackupOutlastsAStalledDestination() throws IOException {
+    backUp(BYTES, UNREAD_MAX);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
+  @Test
   @Tag("slow-storage")
-  void twoHundredMegabytesPerReplicaPassALimitOfTenSeconds(int version) throws IOException {
-    backUp(version, 200_000_000, Duration.ofSeconds(10));
+  void twoHundredMegabytesPerReplicaPassALimitOfTenSeconds() throws IOException {
+    backUp(200_000_000, Duration.ofSeconds(10));
   }
 
-  private void backUp(int version, int bytes, Duration unreadMax) throws IOException {
+  private void backUp(int bytes, Duration unreadMax) throws IOException {
     FileNodes sources = new FileNodes(scratch, bytes);
     Path backup = directory.resolve("store.backup");
     try (ImpatientTunnel tunnel = new ImpatientTunnel(unreadMax)) {
       var _ =
-          new BackupWriter("store", sources.plan, through(tunnel, sources, version))
+          new BackupWriter("store", sources.plan, through(tunnel, sources))
               .take(BackupWriter.Coverage.ALL_NODES, FileNodes.interrupting(backup, tunnel::stall));
       assertEquals(0, tunnel.closedStreams());
     }
     sources.assertIn(backup);
   }
 
-  private Map<String, Endpoint> through(ImpatientTunnel tunnel, FileNodes sources, int version)
+  private Map<String, Endpoint> through(ImpatientTunnel tunnel, FileNodes sources)
       throws IOException {
     Map<String, Endpoint> endpoints = new TreeMap<>();
     for (String name : sources.names()) {
       endpoints.put(name, nodes.add(SnapshotServer.start(0, Optional.of(sources))));
     }
-    return version == 1 ? Version1Endpoint.of(tunnel.to(endpoints)) : tunnel.to(endpoints);
+    return tunnel.to(endpoints);
   }
 
-  /** This also shows that the model breaks a coordinator that leaves a stream unread. */
+  /** Shows that the model breaks a coordinator that leaves a stream unread. */
   @Test
-  @Tag("slow-storage")
-  void aFileBeyondTheSpoolNeedsAPatientTunnel() throws IOException {
+  void theTunnelClosesAStreamWhoseWindowsAreNotRead() throws IOException {
     FileNodes sources = new FileNodes(scratch, BYTES);
-    Path backup = directory.resolve("store.backup");
-    List<String> warnings = new CopyOnWriteArrayList<>();
-    TransferContext context =
-        new TransferContext(Scheduler.SYSTEM, new Spool(BYTES), Optional.empty(), warnings::add);
-    try (ImpatientTunnel tunnel = new ImpatientTunnel(Duration.ofMillis(200))) {
-      BackupWriter writer =
-          new BackupWriter("store", sources.plan, through(tunnel, sources, 1), context);
-      Runnable stall =
-          () -> {
-            while (tunnel.closedStreams() == 0) {
-              tunnel.stall();
-            }
-          };
-      assertThrows(
-          IOException.class,
-          () ->
-              writer.take(BackupWriter.Coverage.ALL_NODES, FileNodes.interrupting(backup, stall)));
+    try (ImpatientTunnel tunnel = new ImpatientTunnel(Duration.ofMillis(200));
+        TransferConnection node =
+            new TransferConnection(
+                through(tunnel, sources).values().iterator().next().connect(30_000), 30_000)) {
+      node.writeLine("version 2\ncopy 1\ngo on" + "\nread 0".repeat(32));
+      while (tunnel.closedStreams() == 0) {
+        tunnel.stall();
+      }
     }
-    try (ImpatientTunnel tunnel = new ImpatientTunnel(Duration.ofHours(1))) {
-      var _ =
-          new BackupWriter("store", sources.plan, through(tunnel, sources, 1), context)
-              .take(BackupWriter.Coverage.ALL_NODES, Backup.to(backup));
-    }
-    sources.assertIn(backup);
-    assertEquals(2, warnings.size(), "one file of each backup fits: " + warnings);
-    assertTrue(warnings.getFirst().contains("limited to 7 MiB"), warnings::toString);
   }
 
   /** Each target has two sources, and stalls before it reads its first byte. */
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void aMigrationOutlastsAStalledTarget(int sourceVersion) throws Exception {
+  @Test
+  void aMigrationOutlastsAStalledTarget() throws Exception {
     Placement from = ShardedStore.placement(ShardedStore.TEXT, 2, 2);
     Placement to = ShardedStore.placement(ShardedStore.TEXT, 2, 1);
     SourceNodes sources = new SourceNodes(from, scratch).change(30_000, Integer.MAX_VALUE);
@@ -134,9 +106,9 @@ class TunnelIT {
               LoopbackNodes.ID, Backup.hosts(to), tunnel.to(targets), Conversion.NONE);
       try (PreCopyTransfer transfer =
           new PreCopyTransfer(coordinator, Optional.empty(), List.of())) {
-        transfer.begin(sources.nodes(), sourceVersion == 1 ? Version1Endpoint.of(old) : old);
+        transfer.begin(sources.nodes(), old);
         var _ = sources.change(100, 100);
-        transfer.follow();
+        transfer.transferDelta();
         transfer.release();
       }
       nodes.awaitTargets();

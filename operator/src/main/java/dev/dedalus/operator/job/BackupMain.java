@@ -4,7 +4,6 @@ import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.s3.BackupStore;
 import dev.dedalus.admin.transfer.DataNetwork;
 import dev.dedalus.admin.transfer.Scheduler;
-import dev.dedalus.admin.transfer.Spool;
 import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.admin.transfer.TransferProtocol;
 import io.fabric8.kubernetes.client.Config;
@@ -61,7 +60,6 @@ public final class BackupMain {
             Optional.ofNullable(System.getenv(JobNetwork.ADDRESS_VARIABLE)));
     return new TransferContext(
         Scheduler.SYSTEM,
-        new Spool(Spool.POD_BYTES_MAX),
         Optional.of(network),
         warning -> System.err.println("warning: " + warning));
   }

@@ -6,7 +6,6 @@ import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.admin.transfer.ShardHost;
-import dev.dedalus.admin.transfer.Spool;
 import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.admin.transfer.TransferProtocol;
 import dev.dedalus.crds.resource.PackedPlan;
@@ -37,12 +36,8 @@ import org.jboss.logging.Logger;
 record PodTransfers(KubernetesClient client) {
   private static final Logger LOG = Logger.getLogger(PodTransfers.class);
 
-  /**
-   * Prepares a transfer, without connecting to any pod.
-   *
-   * @param spool the operator's temporary space, which all its transfers share
-   */
-  PreCopyTransfer create(Blueprint from, Blueprint to, Spool spool) throws IOException {
+  /** Prepares a transfer, without connecting to any pod. */
+  PreCopyTransfer create(Blueprint from, Blueprint to) throws IOException {
     Optional<SchemaChange> change = RecordedState.change(from.plan(), to.plan());
     Conversion conversion = change.map(SchemaChange::conversion).orElse(Conversion.NONE);
     List<ReplicatedLog> logs = List.of();
@@ -62,7 +57,6 @@ record PodTransfers(KubernetesClient client) {
     TransferContext context =
         new TransferContext(
             Scheduler.SYSTEM,
-            spool,
             Optional.empty(),
             warning -> LOG.warnf("%s/%s: %s", to.namespace(), to.protocol(), warning));
     return new PreCopyTransfer(

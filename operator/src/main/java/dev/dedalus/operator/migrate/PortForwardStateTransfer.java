@@ -1,7 +1,6 @@
 package dev.dedalus.operator.migrate;
 
 import dev.dedalus.admin.transfer.PreCopyTransfer;
-import dev.dedalus.admin.transfer.Spool;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.migrate.OpenCopies.Copy;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -14,7 +13,6 @@ import java.util.Optional;
 public final class PortForwardStateTransfer implements StateTransfer {
 
   private final InstantSource clock;
-  private final Spool spool = new Spool(Spool.POD_BYTES_MAX);
   private final OpenCopies copies = new OpenCopies();
 
   /** Creates a transfer with no open connections. */
@@ -29,7 +27,7 @@ public final class PortForwardStateTransfer implements StateTransfer {
     abandon(OpenCopies.protocol(to));
     PodTransfers pods = new PodTransfers(client);
     copies.run(
-        copies.add(to, processes, pods.create(from, to, spool)),
+        copies.add(to, processes, pods.create(from, to)),
         copy -> {
           pods.begin(copy.transfer, from);
           copy.transfer.catchUp();

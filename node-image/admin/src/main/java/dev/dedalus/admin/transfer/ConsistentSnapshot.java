@@ -65,7 +65,7 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
     return copy(nodes, endpoints, reported, context, new ReplicaPositions(List.of(), List.of()));
   }
 
-  /** Also passes the rows of each cut to the positions. They are complete after {@link #endCut}. */
+  /** Also passes the rows of each cut to the positions. */
   static ConsistentSnapshot copy(
       SortedMap<String, ShardHost> nodes,
       Map<String, Endpoint> endpoints,
@@ -165,14 +165,7 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
       node.requireStayedPaused();
     }
     pauseMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - pausedNanos);
-    context.scheduler().forEach(copies.values(), node -> node.awaitCopy(context));
-  }
-
-  /** Discards the copies that have not been written. Call this before the next cut. */
-  void endCut() throws IOException {
-    for (SnapshotClient node : copies.values()) {
-      node.skip(context);
-    }
+    context.scheduler().forEach(copies.values(), SnapshotClient::awaitCopy);
   }
 
   /**
@@ -195,10 +188,6 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
   /** Returns the bytes received through the endpoints. Any thread may call this method. */
   long relayedBytes() {
     return copies.values().stream().mapToLong(SnapshotClient::relayedBytes).sum();
-  }
-
-  boolean hasVersion1Node() {
-    return copies.values().stream().anyMatch(SnapshotClient::hasVersion1);
   }
 
   @Override

@@ -37,7 +37,7 @@ public final class ConversionLines {
     return lines;
   }
 
-  /** Uses as few lines as possible, because nodes of earlier releases read only one. */
+  /** Divides the names among as few lines as the length limit allows. */
   private static List<String> discardLines(Set<String> relations) {
     List<String> lines = new ArrayList<>();
     for (String relation : new TreeSet<>(relations)) {

@@ -23,12 +23,9 @@ public final class PreCopyTransfer implements Closeable {
   private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   /** How long a change of the program waits for lagging nodes while clients are served. */
-  private static final Patience BEFORE_CUTOVER =
-      new Patience(Duration.ofMinutes(2), Duration.ofSeconds(1));
+  private static final Duration LAG_MAX = Duration.ofMinutes(2);
 
-  /** How long a change of the program waits for the replicas to agree while clients wait. */
-  private static final Patience IN_CUTOVER =
-      new Patience(Duration.ofSeconds(10), Duration.ofMillis(100));
+  private static final Duration LAG_PAUSE = Duration.ofSeconds(1);
 
   private final RestoreCoordinator coordinator;
   private final Optional<PaxosResize> resize;
@@ -46,8 +43,6 @@ public final class PreCopyTransfer implements Closeable {
    * @param relayedBytes all bytes that the coordinator itself has read from the source nodes
    */
   public record Progress(long copiedBytes, long totalBytes, long relayedBytes) {}
-
-  private record Patience(Duration limit, Duration pause) {}
 
   /**
    * Prepares a transfer to the target nodes of a coordinator that has not started yet.
@@ -118,7 +113,6 @@ public final class PreCopyTransfer implements Closeable {
       throws IOException {
     guard.ifPresent(resizing -> resizing.add(snapshot.reports()));
     coordinator.scheduler().forEach(parts, files);
-    snapshot.endCut();
     for (RestoreTargets targets : parts) {
       targets.each(RestoreClient::awaitKept);
     }
@@ -137,29 +131,12 @@ public final class PreCopyTransfer implements Closeable {
       transferDelta();
       tookNanos = coordinator.scheduler().nanos() - from;
     }
-    repeatWhile(() -> guard.flatMap(ResizeGuard::lag).or(positions::lag), BEFORE_CUTOVER);
-  }
-
-  /**
-   * Transfers the changes since the previous round, and waits until they are durable. If no client
-   * could reach the source nodes during this call, the target nodes may be released afterwards.
-   *
-   * @throws IOException if a node is unavailable, or the state does not allow the change
-   */
-  public void follow() throws IOException {
-    transferDelta();
-    repeatWhile(this::obstacle, IN_CUTOVER);
+    repeatWhile(() -> guard.flatMap(ResizeGuard::lag).or(positions::lag));
   }
 
   /** Returns why the target nodes must not start from the latest round, or empty if they may. */
   public Optional<String> obstacle() {
     return guard.flatMap(ResizeGuard::obstacle).or(positions::obstacle);
-  }
-
-  /** Whether a node has declined version 2 of the copy protocol, as releases without fences do. */
-  public boolean hasVersion1Node() {
-    return copies.filter(ConsistentSnapshot::hasVersion1Node).isPresent()
-        || parts.stream().anyMatch(RestoreTargets::hasVersion1Node);
   }
 
   /** Returns the progress. Any thread may call this method. */
@@ -170,14 +147,14 @@ public final class PreCopyTransfer implements Closeable {
         copies.map(ConsistentSnapshot::relayedBytes).orElse(0L));
   }
 
-  private void repeatWhile(Supplier<Optional<String>> check, Patience patience) throws IOException {
+  private void repeatWhile(Supplier<Optional<String>> check) throws IOException {
     Scheduler scheduler = coordinator.scheduler();
     long from = scheduler.nanos();
     for (Optional<String> obstacle = check.get(); obstacle.isPresent(); obstacle = check.get()) {
-      if (scheduler.nanos() - from > patience.limit().toNanos()) {
-        throw postponed(patience.limit(), obstacle.get());
+      if (scheduler.nanos() - from > LAG_MAX.toNanos()) {
+        throw postponed(LAG_MAX, obstacle.get());
       }
-      scheduler.sleep(patience.pause().toNanos());
+      scheduler.sleep(LAG_PAUSE.toNanos());
       transferDelta();
     }
   }

@@ -6,8 +6,7 @@ import java.nio.file.Path;
 
 /**
  * A node's second port for the copy protocol, whose clients never displace another one. Its first
- * line says whether the node is free. Nodes of release 4 and earlier lack the port, so a query
- * cannot disturb them either.
+ * line says whether the node is free.
  */
 public final class QueryPort {
   /** The port in a pod. */

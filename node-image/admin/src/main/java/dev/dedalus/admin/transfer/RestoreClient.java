@@ -40,12 +40,12 @@ final class RestoreClient implements Closeable {
    * @throws IOException if the node is not reachable yet
    */
   static RestoreClient ask(String name, Endpoint endpoint, String backup) throws IOException {
-    return ask(name, Greeting.version1(endpoint, MILLIS_MAX, MILLIS_MAX), backup);
+    return ask(name, Greeting.omitted(endpoint, MILLIS_MAX, MILLIS_MAX), backup);
   }
 
-  /** Like {@link #ask}, with the latest version that the node speaks, in order to send files. */
+  /** Like {@link #ask}, with a greeting, in order to send files. */
   static RestoreClient open(String name, Endpoint endpoint, String backup) throws IOException {
-    return ask(name, Greeting.latest(endpoint, MILLIS_MAX, MILLIS_MAX), backup);
+    return ask(name, Greeting.exchange(endpoint, MILLIS_MAX, MILLIS_MAX), backup);
   }
 
   private static RestoreClient ask(String name, Greeting greeting, String backup)
@@ -80,8 +80,7 @@ final class RestoreClient implements Closeable {
       return this;
     } catch (IOException failed) {
       connection.close();
-      throw new IOException(
-          name + " has exited, or its image is too old to change the number of nodes", failed);
+      throw failed;
     }
   }
 
@@ -90,38 +89,17 @@ final class RestoreClient implements Closeable {
     for (String line : ConversionLines.of(conversion)) {
       connection.writeLine(line);
       if (line.startsWith(TransferProtocol.DEADLINE)) {
-        requireCheck(line, conversion);
+        require(line);
       }
     }
     connection.writeLine(TransferProtocol.COPIES + copies);
     connection.setReadTimeout(WRITING_MILLIS_MAX);
   }
 
-  private void requireCheck(String line, Conversion conversion) throws IOException {
-    try {
-      require(line);
-    } catch (IOException failed) {
-      throw new IOException(
-          name
-              + " has exited, or its image is too old to check whether a new deadline deletes rows;"
-              + " update the image, or accept that with spec.plan.discard: "
-              + conversion.deadlines().stream().map(Conversion.Deadline::name).toList(),
-          failed);
-    }
-  }
-
   /** Blocks until the node has durably recorded that it starts as after the loss of its disk. */
   void markLost() throws IOException {
     connection.writeLine(TransferProtocol.LOST);
-    try {
-      require(TransferProtocol.KEPT);
-    } catch (EOFException closed) {
-      throw new IOException(
-          name
-              + " closed the connection; it has exited, or its image is too old to restore a backup"
-              + " that omits nodes",
-          closed);
-    }
+    require(TransferProtocol.KEPT);
   }
 
   /**
@@ -152,7 +130,7 @@ final class RestoreClient implements Closeable {
     connection.writeLine(TransferProtocol.BYTES + bytes);
     size = bytes;
     sent = 0;
-    requested = greeting.hasWindows() ? 0 : bytes;
+    requested = 0;
   }
 
   /** Sends a chunk of the current file, but no byte before the node has asked for it. */
@@ -233,9 +211,5 @@ final class RestoreClient implements Closeable {
     try (connection) {
       connection.writeLine(TransferProtocol.BYE);
     }
-  }
-
-  boolean hasVersion1() {
-    return !greeting.hasWindows();
   }
 }

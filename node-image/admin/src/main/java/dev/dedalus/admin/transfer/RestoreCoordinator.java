@@ -67,7 +67,7 @@ public final class RestoreCoordinator {
     this(id, nodes, endpoints, conversion, TransferContext.ofCommand(scheduler));
   }
 
-  /** Creates a coordinator with the spool and the log of its process. */
+  /** Creates a coordinator with the network and the log of its process. */
   public RestoreCoordinator(
       String id,
       SortedMap<String, ShardHost> nodes,

@@ -248,10 +248,4 @@ final class RestoreTargets implements Closeable {
       }
     }
   }
-
-  boolean hasVersion1Node() {
-    return targets.values().stream()
-        .flatMap(target -> target.client.stream())
-        .anyMatch(RestoreClient::hasVersion1);
-  }
 }

@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Selects the few rows of a node's copies from which {@link ReplicaPositions} follow. A node of
- * version 2 scans its own files and reports the rows, because the files may bypass the coordinator.
- * For any other source, the coordinator runs the same scan.
+ * Selects the few rows of a node's copies from which {@link ReplicaPositions} follow. A node scans
+ * its own files and reports the rows, because the files may bypass the coordinator. For a backup,
+ * the coordinator runs the same scan.
  */
 public final class RowWatch {
   /** The number of tables that a coordinator may watch. */
@@ -41,7 +41,7 @@ public final class RowWatch {
     return limits.containsKey(ReplicaPositions.RAFT_TAIL);
   }
 
-  boolean isEmpty() {
+  private boolean isEmpty() {
     return limits.isEmpty();
   }
 

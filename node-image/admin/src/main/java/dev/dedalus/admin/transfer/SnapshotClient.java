@@ -30,16 +30,11 @@ public final class SnapshotClient implements Closeable {
   private final Greeting greeting;
   private final TransferConnection connection;
   private final List<CopyReport.Maximum> maxima = new ArrayList<>();
-  private RowWatch watch = new RowWatch();
   private Consumer<WatchedRow> watched = _ -> {};
   private boolean wantsReport;
   private Optional<String> unready = Optional.empty();
   private long size;
 
-  /** Whether a node of version 1 has sent a file that {@link #receive} has not delivered. */
-  private boolean isUndelivered;
-
-  private volatile Optional<Spool.Entry> spooled = Optional.empty();
   private volatile Optional<TransferConnection> direct = Optional.empty();
 
   private SnapshotClient(String name, Greeting greeting) {
@@ -54,12 +49,12 @@ public final class SnapshotClient implements Closeable {
   }
 
   /**
-   * Connects to a node without pausing it, with the latest version that the node speaks.
+   * Connects to a node without pausing it.
    *
    * @throws IOException if the node is unreachable; the message names it
    */
   public static SnapshotClient connect(String name, Endpoint endpoint) throws IOException {
-    return connect(name, endpoint, Greeting::latest);
+    return connect(name, endpoint, Greeting::exchange);
   }
 
   private static SnapshotClient connect(String name, Endpoint endpoint, Greeter greeter)
@@ -84,7 +79,7 @@ public final class SnapshotClient implements Closeable {
    * @throws NodeUnavailableException if the node is unreachable or silent
    */
   public static void ping(String name, Endpoint endpoint) throws IOException {
-    try (SnapshotClient node = connect(name, endpoint, Greeting::version1)) {
+    try (SnapshotClient node = connect(name, endpoint, Greeting::omitted)) {
       node.awaitAnyResponse();
     }
   }
@@ -100,7 +95,7 @@ public final class SnapshotClient implements Closeable {
           new IOException(
               name + " did not respond within " + PING_MILLIS_MAX / 1_000 + " s", silent));
     } catch (IOException closed) {
-      // A node of an earlier release closes the connection. The copy shows whether it is running.
+      // Another client may have displaced this one. The copy shows whether the node is running.
     }
   }
 
@@ -111,9 +106,8 @@ public final class SnapshotClient implements Closeable {
 
   /** Passes the selected rows of all copies to a consumer. Call this before {@link #ask}. */
   void watch(RowWatch rows, Consumer<WatchedRow> consumer) throws IOException {
-    watch = rows;
     watched = consumer;
-    for (String line : greeting.hasWindows() ? rows.lines() : List.<String>of()) {
+    for (String line : rows.lines()) {
       send(line);
     }
   }
@@ -181,18 +175,12 @@ public final class SnapshotClient implements Closeable {
   private IOException failed(IOException gone) {
     return new IOException(
         name
-            + " closed the connection during the copy; the node has exited, or another backup or migration has started"
-            + (wantsReport
-                ? ", or its image is too old to omit, replace, add or remove nodes"
-                : ""),
+            + " closed the connection during the copy; the node has exited, or another backup or migration has started",
         gone);
   }
 
-  /**
-   * Blocks until the node has written the copy, and reads all that the node sends without being
-   * asked. Only a file that does not fit into the spool stays unread.
-   */
-  void awaitCopy(TransferContext context) throws IOException {
+  /** Blocks until the node has written the copy, and reads its report and its watched rows. */
+  void awaitCopy() throws IOException {
     if (wantsReport) {
       readReadiness();
     }
@@ -204,10 +192,6 @@ public final class SnapshotClient implements Closeable {
       throw TransferConnection.unexpected(name, line);
     }
     size = TransferConnection.number(line, TransferProtocol.BYTES);
-    if (!greeting.hasWindows()) {
-      isUndelivered = true;
-      spool(context);
-    }
   }
 
   private void readReadiness() throws IOException {
@@ -239,29 +223,6 @@ public final class SnapshotClient implements Closeable {
                 Long.parseLong(maximum.group(3))));
   }
 
-  private void spool(TransferContext context) throws IOException {
-    spooled = context.spool().reserve(size);
-    if (spooled.isPresent()) {
-      receiveSent(spooled.get().out());
-    } else {
-      context
-          .warnings()
-          .accept(
-              ("the %d bytes of %s do not fit into %s, so its stream may wait unread and a tunnel"
-                      + " may close it; a newer node image needs no temporary space")
-                  .formatted(size, name, context.spool()));
-    }
-  }
-
-  /** Reads the file that a node of version 1 has sent. */
-  private void receiveSent(OutputStream to) throws IOException {
-    try {
-      connection.receive(size, to);
-    } catch (EOFException gone) {
-      throw failed(gone);
-    }
-  }
-
   /** Returns the report of the latest copy. */
   CopyReport report() {
     return new CopyReport(unready, maxima);
@@ -291,29 +252,6 @@ public final class SnapshotClient implements Closeable {
 
   /** Writes the latest copy to a stream, which may block for minutes. */
   void receive(OutputStream to, TransferContext context) throws IOException {
-    if (greeting.hasWindows()) {
-      receiveWindows(to, context);
-    } else if (watch.isEmpty()) {
-      deliver(to);
-    } else {
-      SnapshotScanner scanner = watch.scanner(name, watched, to);
-      deliver(scanner);
-      scanner.requireEnd();
-    }
-  }
-
-  private void deliver(OutputStream to) throws IOException {
-    isUndelivered = false;
-    if (spooled.isEmpty()) {
-      receiveSent(to);
-      return;
-    }
-    try (Spool.Entry file = spooled.get()) {
-      file.copyTo(to);
-    }
-  }
-
-  private void receiveWindows(OutputStream to, TransferContext context) throws IOException {
     if (context.network().isPresent() && offersLinks() && direct.isEmpty()) {
       DataNetwork network = context.network().get();
       try {
@@ -347,19 +285,10 @@ public final class SnapshotClient implements Closeable {
     }
   }
 
-  /** Reads a file of version 1 that no one has asked for, because of its watched rows. */
-  void skip(TransferContext context) throws IOException {
-    if (isUndelivered) {
-      receive(OutputStream.nullOutputStream(), context);
-    }
-  }
-
   /** Keeps the node, and the proxies before it, from closing an idle connection. */
   void keepAlive() {
     try {
-      if (greeting.hasWindows()) {
-        connection.writeLine(TransferProtocol.WAIT);
-      }
+      connection.writeLine(TransferProtocol.WAIT);
     } catch (IOException gone) {
       // This matters only if the node's copy is still needed, and reading it will then fail.
     }
@@ -373,13 +302,8 @@ public final class SnapshotClient implements Closeable {
   @Override
   public void close() throws IOException {
     try (connection;
-        Closeable _ = direct.orElse(null);
-        Closeable _ = spooled.orElse(null)) {
+        Closeable _ = direct.orElse(null)) {
       // Only closes the resources.
     }
-  }
-
-  boolean hasVersion1() {
-    return !greeting.hasWindows();
   }
 }

@@ -15,11 +15,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * files (docs/operate/backups.md).
  */
 public final class TransferConnection implements Closeable {
-  /** The most bytes of a file that are in flight on a connection in version 2. */
+  /** The most bytes of a file that are in flight on a connection. */
   public static final int WINDOW_BYTES = 1 << 20;
 
   static final int LINE_BYTES_MAX = 1024;
-  private static final int CHUNK_BYTES = 64 * 1024;
   private static final int REASON_CHARS_MAX = 330;
 
   private final ByteStream stream;
@@ -83,16 +82,6 @@ public final class TransferConnection implements Closeable {
 
   public void writeLine(String line) throws IOException {
     out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
-  }
-
-  /** Reads the bytes that follow a size line in version 1, and writes them to a stream. */
-  public void receive(long size, OutputStream to) throws IOException {
-    byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, size)];
-    for (long at = 0; at < size; at += chunk.length) {
-      int length = (int) Math.min(chunk.length, size - at);
-      readFully(chunk, length);
-      to.write(chunk, 0, length);
-    }
   }
 
   /** Returns a buffer for the windows of a file. */

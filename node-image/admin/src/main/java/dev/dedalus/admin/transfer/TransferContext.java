@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * @param warnings receives the reasons for which files take a slower or less reliable path
  */
 public record TransferContext(
-    Scheduler scheduler, Spool spool, Optional<DataNetwork> network, Consumer<String> warnings) {
+    Scheduler scheduler, Optional<DataNetwork> network, Consumer<String> warnings) {
 
   /** Returns the context of a command, which reaches nodes only through their endpoints. */
   public static TransferContext ofCommand(Scheduler scheduler) {
@@ -19,7 +19,7 @@ public record TransferContext(
 
   /** Returns the context of a command that shows the warnings to its user. */
   public static TransferContext ofCommand(Scheduler scheduler, Consumer<String> warnings) {
-    return new TransferContext(scheduler, new Spool(Long.MAX_VALUE), Optional.empty(), warnings);
+    return new TransferContext(scheduler, Optional.empty(), warnings);
   }
 
   /** Reports that the files between two processes pass through the coordinator's endpoints. */

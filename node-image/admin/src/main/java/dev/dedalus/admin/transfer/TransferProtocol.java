@@ -48,7 +48,7 @@ public final class TransferProtocol {
   /** Node: it stayed paused until it was told to resume. */
   public static final String STOOD = "stood";
 
-  /** Node: the copy is not complete yet. Coordinator, in version 2: it still needs the copy. */
+  /** Node: the copy is not complete yet. Coordinator: it still needs the copy. */
   public static final String WAIT = "wait";
 
   /** Either side: a file is ready. The rest of the line is its size in bytes. */
@@ -131,8 +131,8 @@ public final class TransferProtocol {
   public static final String BYE = "bye";
 
   /**
-   * Coordinator: asks for version 2, in which a file's bytes are sent only on {@link #READ}. The
-   * node repeats the words, and adds its certificate's fingerprint if it has a {@link DataNetwork}.
+   * Coordinator: the {@link Greeting}, without which a node transfers no files. The node repeats
+   * the words, and adds its certificate's fingerprint if it has a {@link DataNetwork}.
    */
   static final String VERSION_2 = "version 2";
 

@@ -26,6 +26,15 @@ class RestoreCoordinatorTest {
   }
 
   @Test
+  void aNodeThatEndsTheGreetingGetsNoSecondConnection() {
+    ByteArrayOutputStream received = new ByteArrayOutputStream();
+    Endpoint old = millisMax -> new Scripted(InputStream.nullInputStream(), received);
+    IOException refusal = assertThrows(IOException.class, () -> RestoreClient.open("a", old, "id"));
+    assertTrue(String.valueOf(refusal.getMessage()).endsWith("older than version 0.6.0"));
+    assertEquals("version 2\n", received.toString(StandardCharsets.UTF_8));
+  }
+
+  @Test
   void aNodeThatCannotBeReleasedDoesNotKeepTheOthersWaiting() {
     ByteArrayOutputStream received = new ByteArrayOutputStream();
     byte[] answers = "kept\nruns\n".getBytes(StandardCharsets.UTF_8);
