@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * The quota of a node, which grants each router a share of the headroom. Used by the node's thread,
@@ -108,12 +107,12 @@ public final class NodeQuota {
           diskFull ? QuotaGrant.DISK_FULL : 0,
           reason.orElse(""),
           credit,
-          OptionalLong.of(headroom));
+          headroom);
     }
     long share = headroom / (Math.max(routers, grants.size() + 1) + 1);
     long left = headroom - grants.values().stream().mapToLong(Granted::bytes).sum();
     long bytes = Math.clamp(Math.min(share, left), 1, grantBytesMax);
     grants.put(router, new Granted(bytes, nowMillis));
-    return new QuotaGrant(query.settled(), bytes, "", credit, OptionalLong.of(headroom));
+    return new QuotaGrant(query.settled(), bytes, "", credit, headroom);
   }
 }

@@ -237,9 +237,7 @@ public final class RouterCredit {
     long query = Long.MAX_VALUE;
     for (Account account : accounts) {
       if (account.isValid() && !account.ignored) {
-        // A node of an earlier release reports only its grant, which is at most its headroom.
-        long least = account.grant.headroomBytes().orElse(Math.max(0, account.grant.bytes()));
-        bytes = Math.min(bytes, least);
+        bytes = Math.min(bytes, account.grant.headroomBytes());
         query = account.isSilent() ? query : Math.min(query, account.answeredQuery);
       }
     }
@@ -309,9 +307,6 @@ public final class RouterCredit {
           repliesAtQuery = answers.repliedBytes();
         }
         outcome = network.apply(node.name(), new QuotaQuery(settled));
-        if (outcome == QuotaQuery.Outcome.UNSUPPORTED) {
-          reason = null;
-        }
       }
     }
 
@@ -348,7 +343,6 @@ public final class RouterCredit {
 
     boolean isDown() {
       return switch (outcome) {
-        case UNSUPPORTED -> false;
         case UNREACHABLE -> pendingMillis != NEVER;
         case SENT, CONNECTING -> !isValid() && !isAwaited();
       };
@@ -384,9 +378,6 @@ public final class RouterCredit {
     }
 
     long bytes() {
-      if (outcome == QuotaQuery.Outcome.UNSUPPORTED) {
-        return Long.MAX_VALUE / 2;
-      }
       if (isValid() && !ignored) {
         return Math.max(0, grant.bytes());
       }

@@ -24,7 +24,6 @@ import dev.dedalus.transport.LinkProbe;
 import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.OversizedReply;
 import dev.dedalus.transport.PeerNetwork;
-import dev.dedalus.transport.ProtocolLevel;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.Receiver;
 import dev.dedalus.transport.ReplyPaths;
@@ -221,7 +220,7 @@ final class RouterProcess
   }
 
   @Override
-  public void met(String peer, ProtocolLevel level) {
+  public void met(String peer) {
     if (peers.routerNumber(peer) >= 0) {
       core.forwarder().started(peers.routerNumber(peer));
     }

@@ -15,9 +15,7 @@ import io.netty.buffer.ByteBuf;
  * @param taken the sequence number of the last consumed message
  */
 record Ack(long generation, long taken) {
-  /**
-   * Asks the receiver to echo it. No channel has this generation, so earlier releases ignore it.
-   */
+  /** Asks the receiver to echo it. No channel has this generation. */
   static final Ack PROBE = new Ack(-1, 0);
 
   void write(ByteBuf out) {

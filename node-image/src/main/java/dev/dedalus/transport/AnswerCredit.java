@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 /**
  * The part of a {@link QuotaGrant} that concerns stored answers.
  *
- * @param bytes for each {@link Priority}, the size of the answers that the router may still cause.
- *     A node of level 1 omits the priorities of consumers.
+ * @param bytes for each {@link Priority}, the size of the answers that the router may still cause
  * @param lacksDisk whether some priority has no credit, although all would have with a larger disk
  */
 public record AnswerCredit(List<Long> bytes, boolean lacksDisk) {
@@ -32,7 +31,9 @@ public record AnswerCredit(List<Long> bytes, boolean lacksDisk) {
   }
 
   private static final List<Priority> PRIORITIES = List.of(Priority.values());
-  private static final int LEVEL_1_PRIORITIES = 4;
+
+  /** The priorities that precede {@link #lacksDisk} in a frame. */
+  private static final int LEADING_PRIORITIES = 4;
 
   public AnswerCredit {
     bytes = List.copyOf(bytes);
@@ -40,33 +41,22 @@ public record AnswerCredit(List<Long> bytes, boolean lacksDisk) {
 
   /** Returns the credit for one priority. */
   public long bytes(Priority priority) {
-    int index = PRIORITIES.indexOf(priority);
-    if (index >= bytes.size()) {
-      return bytes(priority == Priority.TAKE ? Priority.HIGH : Priority.SESSION);
-    }
-    return bytes.get(index);
-  }
-
-  /** Returns the part that a router of level 1 can read. */
-  AnswerCredit forLevel1() {
-    return new AnswerCredit(bytes.subList(0, LEVEL_1_PRIORITIES), lacksDisk);
+    return bytes.get(PRIORITIES.indexOf(priority));
   }
 
   void write(ByteBuf out) {
-    bytes.subList(0, LEVEL_1_PRIORITIES).forEach(out::writeLongLE);
+    bytes.subList(0, LEADING_PRIORITIES).forEach(out::writeLongLE);
     out.writeBoolean(lacksDisk);
-    bytes.subList(LEVEL_1_PRIORITIES, bytes.size()).forEach(out::writeLongLE);
+    bytes.subList(LEADING_PRIORITIES, bytes.size()).forEach(out::writeLongLE);
   }
 
   static AnswerCredit read(ByteBuf in) {
     List<Long> bytes = new ArrayList<>();
-    Stream.generate(in::readLongLE).limit(LEVEL_1_PRIORITIES).forEach(bytes::add);
+    Stream.generate(in::readLongLE).limit(LEADING_PRIORITIES).forEach(bytes::add);
     boolean lacksDisk = in.readBoolean();
-    if (in.isReadable()) {
-      Stream.generate(in::readLongLE)
-          .limit(PRIORITIES.size() - LEVEL_1_PRIORITIES)
-          .forEach(bytes::add);
-    }
+    Stream.generate(in::readLongLE)
+        .limit(PRIORITIES.size() - LEADING_PRIORITIES)
+        .forEach(bytes::add);
     return new AnswerCredit(bytes, lacksDisk);
   }
 }

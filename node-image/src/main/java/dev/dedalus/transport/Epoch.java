@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
  * without a disk uses its start time and breaks ties at random.
  *
  * @param startMillis milliseconds since 1970
- * @param random a number chosen at startup; its high bits announce the {@link ProtocolLevel}
+ * @param random a number chosen at startup; its high bits announce the protocol level
  */
 public record Epoch(long startMillis, long random) implements Comparable<Epoch> {
   /** The epoch of a peer that has never been seen. It is less than the epoch of any process. */
@@ -21,32 +21,19 @@ public record Epoch(long startMillis, long random) implements Comparable<Epoch> 
 
   private static final long MARK = 0xded4_1e7eL;
   private static final int MARK_SHIFT = 32;
+  private static final long LEVEL = 3;
   private static final int LEVEL_SHIFT = 28;
   private static final long LEVEL_MASK = 0xf;
 
-  /** Creates the epoch of a starting process, which announces level 3. */
+  /** Creates the epoch of a starting process, which announces its protocol level. */
   public static Epoch starting(long startMillis, RandomGenerator random) {
-    long announced = MARK << MARK_SHIFT | 3L << LEVEL_SHIFT;
+    long announced = MARK << MARK_SHIFT | LEVEL << LEVEL_SHIFT;
     return new Epoch(startMillis, announced | random.nextLong(1L << LEVEL_SHIFT));
   }
 
-  /** The frames that the process with this epoch understands. */
-  public ProtocolLevel level() {
-    if (equals(NONE)) {
-      return ProtocolLevel.UNKNOWN;
-    }
-    boolean extended = random >>> MARK_SHIFT == MARK && (random >>> LEVEL_SHIFT & LEVEL_MASK) > 0;
-    return extended ? ProtocolLevel.EXTENDED : ProtocolLevel.BASE;
-  }
-
-  /** Whether the process also understands tunnels, and the answer credit for consumers. */
-  boolean hasLevel2() {
-    return level() == ProtocolLevel.EXTENDED && (random >>> LEVEL_SHIFT & LEVEL_MASK) >= 2;
-  }
-
-  /** Whether the process also understands DATA_STATE and IDENTIFY. */
-  boolean hasLevel3() {
-    return hasLevel2() && (random >>> LEVEL_SHIFT & LEVEL_MASK) >= 3;
+  /** Whether the process understands all frames of this one, as version 0.6.0 and later do. */
+  boolean isSupported() {
+    return random >>> MARK_SHIFT == MARK && (random >>> LEVEL_SHIFT & LEVEL_MASK) >= LEVEL;
   }
 
   /** An epoch later than the given one, for this process to continue without its volatile state. */

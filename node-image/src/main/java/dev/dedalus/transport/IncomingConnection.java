@@ -196,10 +196,10 @@ final class IncomingConnection extends PeerConnection {
     }
   }
 
-  /** Whether the target understands tunnels, and this process may have a direct path to it. */
+  /** Whether the target has been met, and this process may have a direct path to it. */
   private boolean canExtend(RelayRequest request) {
     return network.peers().stream()
-        .filter(known -> known.name().equals(request.target()) && !known.epoch().equals(Epoch.NONE))
+        .filter(known -> known.name().equals(request.target()) && known.isKnown())
         .findFirst()
         .map(Peer::canBeNextHop)
         .orElse(request.targetUnderstands());
@@ -242,9 +242,10 @@ final class IncomingConnection extends PeerConnection {
     } else if (!hello.to().equals(settings.self())) {
       logRefusal(hello, Refuse.Reason.NAME, "this is " + settings.self() + ", not " + hello.to());
       refuse(channel, new Refuse(Refuse.Reason.NAME, Epoch.NONE, MISADDRESSED));
-    } else if (settings.deployment().isPresent()
-        && hello.epoch().hasLevel3()
-        && !askedForIdentity) {
+    } else if (!hello.epoch().isSupported()) {
+      // Every release knows this reason, and logs the text.
+      refuse(channel, hello, Refuse.Reason.PLAN, Peer.tooOld(hello.from()));
+    } else if (settings.deployment().isPresent() && !askedForIdentity) {
       askForIdentity(channel);
     } else if (!network.mayKnow(hello.from())) {
       refuse(channel, hello, Refuse.Reason.NAME, "too many peers");
@@ -274,10 +275,8 @@ final class IncomingConnection extends PeerConnection {
     }
     peer = from;
     ByteBuf out = channel.alloc().ioBuffer();
-    if (hello.epoch().level() == ProtocolLevel.EXTENDED) {
-      // The position comes first, so that a rolled-back peer is fenced before it sends a message.
-      network.storage().positions().recall(hello.from()).ifPresent(known -> known.write(out));
-    }
+    // The position comes first, so that a rolled-back peer is fenced before it sends a message.
+    network.storage().positions().recall(hello.from()).ifPresent(known -> known.write(out));
     welcome.write(out);
     var _ = channel.writeAndFlush(out, channel.voidPromise());
     from.reportDataState();

@@ -16,7 +16,6 @@ final class OutgoingConnection extends PeerConnection {
   private final PeerNetwork network;
   private boolean identified;
   private boolean greeted;
-  private boolean remembersPosition;
 
   OutgoingConnection(OutgoingLink link, PeerNetwork network) {
     super(network);
@@ -67,16 +66,9 @@ final class OutgoingConnection extends PeerConnection {
       }
       case WELCOME -> {
         greeted = true;
-        Welcome welcome = Welcome.read(frame);
-        link.welcomed(channel, welcome);
-        if (channel.isActive()) {
-          network.witnesses().inferState(link.peerName(), welcome.epoch(), remembersPosition);
-        }
+        link.welcomed(channel, Welcome.read(frame));
       }
-      case POSITION -> {
-        remembersPosition = true;
-        link.remembered(WalPosition.read(frame));
-      }
+      case POSITION -> link.remembered(WalPosition.read(frame));
       case DATA_STATE -> network.witnesses().reported(link.peerName(), DataState.read(frame));
       case CONFIRM -> link.confirmed(channel, Ack.read(frame));
       case REFUSE -> {

@@ -120,9 +120,7 @@ final class OutgoingLink implements Detour.Link {
   /** Writes this node's WAL position, and returns whether the peer did not have it yet. */
   private boolean writePosition(Channel to) {
     WalPosition position = network.storage().position();
-    if (position == null
-        || position.equals(reported)
-        || peer.epoch().level() != ProtocolLevel.EXTENDED) {
+    if (position == null || position.equals(reported)) {
       return false;
     }
     reported = position;
@@ -175,7 +173,7 @@ final class OutgoingLink implements Detour.Link {
 
   @Override
   public boolean acceptsTunnels() {
-    return peer.epoch().hasLevel2();
+    return peer.isKnown();
   }
 
   @Override
@@ -245,6 +243,13 @@ final class OutgoingLink implements Detour.Link {
     if (!by.equals(connection) || state != State.OPENING) {
       return;
     }
+    if (!welcome.epoch().isSupported()) {
+      String text = "closing the connection, because " + Peer.tooOld(peer.name());
+      network.logOnce(text, text);
+      network.counters().connectionsRefused.increment();
+      var _ = by.close();
+      return;
+    }
     peer.acceptedUs();
     if (!peer.meet(welcome.epoch())) {
       network.log().warn(peer.name() + " answered with an outdated epoch; closing the connection");
@@ -288,10 +293,7 @@ final class OutgoingLink implements Detour.Link {
    */
   void reportWorking() {
     Channel open = connection;
-    if (open != null
-        && open.bytesBeforeUnwritable() > WORKING_ROOM_BYTES
-        && !peer.isRouter()
-        && peer.epoch().hasLevel2()) {
+    if (open != null && open.bytesBeforeUnwritable() > WORKING_ROOM_BYTES && !peer.isRouter()) {
       state(out -> FrameLayout.end(out, FrameLayout.begin(out, FrameType.WORKING)));
     }
   }
@@ -302,9 +304,6 @@ final class OutgoingLink implements Detour.Link {
     if (state != State.OPEN || open == null) {
       connectIfIdle();
       return failed ? QuotaQuery.Outcome.UNREACHABLE : QuotaQuery.Outcome.CONNECTING;
-    }
-    if (peer.epoch().level() != ProtocolLevel.EXTENDED) {
-      return QuotaQuery.Outcome.UNSUPPORTED;
     }
     if (++queriesUnanswered > QUERIES_UNANSWERED_MAX && peer.outbox().isEmpty()) {
       // The peer may have moved to another host. Only messages are covered by the ack timeout.

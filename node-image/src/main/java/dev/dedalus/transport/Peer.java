@@ -53,11 +53,20 @@ final class Peer {
     return incomingConnection != null;
   }
 
-  /**
-   * Whether the peer understands tunnels, and the direct path to it is not known to have failed.
-   */
+  /** Returns the reason for refusing a peer whose epoch is not {@link Epoch#isSupported}. */
+  static String tooOld(String name) {
+    return name
+        + " is older than version 0.6.0; stop all processes, and start them with one version";
+  }
+
+  /** Whether a handshake with the peer has ever completed. */
+  boolean isKnown() {
+    return !epoch.equals(Epoch.NONE);
+  }
+
+  /** Whether the peer is known, and the direct path to it is not known to have failed. */
   boolean canBeNextHop() {
-    return epoch.hasLevel2() && !link.isBroken() && !link.isRelayed();
+    return isKnown() && !link.isBroken() && !link.isRelayed();
   }
 
   String name() {
@@ -104,7 +113,7 @@ final class Peer {
   boolean meet(Epoch met) {
     int order = met.compareTo(epoch);
     if (order > 0) {
-      boolean first = epoch.equals(Epoch.NONE);
+      boolean first = !isKnown();
       epoch = met;
       echoes = 0;
       if (!first) {
@@ -175,7 +184,7 @@ final class Peer {
   void reportDataState() {
     Channel connection = incomingConnection;
     DataState state = network.storage().dataState();
-    if (connection != null && state != reportedState && !isRouter && epoch.hasLevel3()) {
+    if (connection != null && state != reportedState && !isRouter) {
       reportedState = state;
       var out = connection.alloc().ioBuffer(FrameLayout.HEADER_BYTES + 1);
       state.write(out);

@@ -245,7 +245,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   /** Handles a peer's new incarnation. */
   void met(Peer peer) {
     group.recordEpoch(peer);
-    receiver.met(peer.name(), peer.epoch().level());
+    receiver.met(peer.name());
   }
 
   /** Sends a query to a node, or starts to connect to the node. */
@@ -257,7 +257,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     receiver
         .quotaQueried(router.name(), query)
         .filter(_ -> connection.isWritable())
-        .ifPresent(grant -> grant.readableBy(router.epoch()).send(connection));
+        .ifPresent(grant -> grant.send(connection));
   }
 
   @Override

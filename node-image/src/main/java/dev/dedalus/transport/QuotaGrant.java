@@ -8,7 +8,6 @@ import dev.dedalus.frame.WireText;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * A node's answer to a {@link QuotaQuery}, on the same connection.
@@ -17,38 +16,22 @@ import java.util.OptionalLong;
  * @param bytes the cost of the requests that the router may send beyond that total, or {@link
  *     #DISK_FULL}
  * @param exceeded which quota is exceeded; empty if none is
- * @param answers present if the node has tables that store answers. A router that cannot read this
- *     field cannot read a plan with such tables either.
- * @param headroomBytes the distance to the nearest quota, negative beyond it; absent below level 3
+ * @param answers present if the node has tables that store answers
+ * @param headroomBytes the distance to the nearest quota, negative beyond it
  */
 public record QuotaGrant(
-    long settled,
-    long bytes,
-    String exceeded,
-    Optional<AnswerCredit> answers,
-    OptionalLong headroomBytes) {
+    long settled, long bytes, String exceeded, Optional<AnswerCredit> answers, long headroomBytes) {
   /** No credit, for lack of disk space. Routers may treat the node as down. */
   public static final long DISK_FULL = -1;
 
-  /** Creates the grant of a node that stores no answers, without its headroom. */
+  /** Creates the grant of a node that stores no answers, and grants all its headroom. */
   public QuotaGrant(long settled, long bytes, String exceeded) {
     this(settled, bytes, exceeded, Optional.empty());
   }
 
-  /** Creates a grant without the node's headroom. */
+  /** Creates the grant of a node that grants all its headroom. */
   public QuotaGrant(long settled, long bytes, String exceeded, Optional<AnswerCredit> answers) {
-    this(settled, bytes, exceeded, answers, OptionalLong.empty());
-  }
-
-  /** Returns the part that the router with an epoch can read. */
-  QuotaGrant readableBy(Epoch router) {
-    return router.hasLevel3()
-        ? this
-        : new QuotaGrant(
-            settled,
-            bytes,
-            exceeded,
-            router.hasLevel2() ? answers : answers.map(AnswerCredit::forLevel1));
+    this(settled, bytes, exceeded, answers, Math.max(0, bytes));
   }
 
   void send(Channel connection) {
@@ -63,7 +46,7 @@ public record QuotaGrant(
     out.writeLongLE(bytes);
     WireText.write(out, exceeded);
     answers.ifPresent(credit -> credit.write(out));
-    headroomBytes.ifPresent(out::writeLongLE);
+    out.writeLongLE(headroomBytes);
     FrameLayout.end(out, start);
   }
 
@@ -74,6 +57,6 @@ public record QuotaGrant(
             in.readLongLE(),
             WireText.read(in),
             in.readableBytes() > Long.BYTES ? Optional.of(AnswerCredit.read(in)) : Optional.empty(),
-            in.isReadable() ? OptionalLong.of(in.readLongLE()) : OptionalLong.empty()));
+            in.readLongLE()));
   }
 }

@@ -21,9 +21,7 @@ public record QuotaQuery(long settled) {
     /** A connection is being opened, and no earlier attempt has failed. */
     CONNECTING,
     /** The last connection or connection attempt has failed. */
-    UNREACHABLE,
-    /** The node is of a release that has no quota. */
-    UNSUPPORTED
+    UNREACHABLE
   }
 
   void send(Channel connection) {

@@ -28,7 +28,7 @@ public interface Receiver {
    *
    * @param peer the peer's physical name
    */
-  default void met(String peer, ProtocolLevel level) {}
+  default void met(String peer) {}
 
   /** Returns the answer to a router's query, or empty to leave the query unanswered. */
   default Optional<QuotaGrant> quotaQueried(String router, QuotaQuery query) {

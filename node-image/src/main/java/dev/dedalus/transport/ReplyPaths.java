@@ -52,10 +52,9 @@ public final class ReplyPaths {
     return nodes.stream().filter(node -> isAwaited(network.peer(node), millis)).findFirst();
   }
 
-  /** A node of an earlier release may connect only with its first reply. */
   private static boolean isAwaited(Peer node, long millis) {
     return node.link().isOpen()
-        ? !node.hasConnected() && node.epoch().hasLevel2() && millis < LOOKUP_MILLIS_MAX
+        ? !node.hasConnected() && millis < LOOKUP_MILLIS_MAX
         : millis < DOWN_MILLIS_MAX;
   }
 }

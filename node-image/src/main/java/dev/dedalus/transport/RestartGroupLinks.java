@@ -100,8 +100,7 @@ final class RestartGroupLinks {
    */
   private void state(Peer part) {
     LocalStorage storage = network.storage();
-    if (part.epoch().level() == ProtocolLevel.EXTENDED
-        && network.life().level() == ProtocolLevel.EXTENDED) {
+    if (part.isKnown()) {
       part.link().state(storage.statement(part.name())::write);
     }
     List<Epoch> lives = group.statement();

@@ -48,7 +48,7 @@ public final class RouterRelations {
 
   /**
    * The ticket of an {@link #ANSWER} that announces the end of a wait. Its outcome is the request
-   * id, and its content the session. Earlier releases ignore it.
+   * id, and its content the session.
    */
   public static final long WAIT_TICKET = -2;
 

@@ -65,16 +65,6 @@ final class Witnesses {
     reconsiderSources(() -> storage.reported(peer, state));
   }
 
-  /**
-   * Infers the state of a peer whose release does not report it. A peer that has lost its disk has
-   * also forgotten this node's position, and this node reports none while it waits.
-   */
-  void inferState(String peer, Epoch epoch, boolean remembersPosition) {
-    if (!epoch.hasLevel3() && (remembersPosition || epoch.level() == ProtocolLevel.BASE)) {
-      reported(peer, DataState.READY);
-    }
-  }
-
   private void reconsiderSources(Runnable change) {
     boolean waited = storage.awaitsSource();
     change.run();

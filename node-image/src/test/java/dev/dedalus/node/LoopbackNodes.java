@@ -11,6 +11,7 @@ import dev.dedalus.storage.StorageEnvironment;
 import dev.dedalus.storage.StorageRole;
 import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transport.Epoch;
+import dev.dedalus.transport.TestEpochs;
 import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.address.AddressBook.Address;
 import dev.dedalus.transport.deployment.DeploymentId;
@@ -172,7 +173,7 @@ final class LoopbackNodes {
       deltas.ifPresent(wal.get()::follow);
       start = wal.get().begin(tracksLosses ? System.currentTimeMillis() : epoch);
     }
-    Epoch life = tracksLosses ? Epoch.starting(start, new SecureRandom()) : new Epoch(start, 1);
+    Epoch life = tracksLosses ? Epoch.starting(start, new SecureRandom()) : TestEpochs.of(start, 1);
     NodeSettings settings =
         new NodeSettings(
             "plan",

@@ -3,7 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.health.Log;
 import dev.dedalus.health.StreamLog;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.transport.Epoch;
+import dev.dedalus.transport.TestEpochs;
 import dev.dedalus.transport.address.HostHints;
 import java.time.Duration;
 import java.util.Arrays;
@@ -28,7 +28,7 @@ final class TestProgramMain {
             placement,
             1,
             NodeSettings.find(placement, options.node()).orElseThrow(),
-            new Epoch(System.currentTimeMillis(), 1),
+            TestEpochs.of(System.currentTimeMillis(), 1),
             options.port(),
             options.healthPort());
     Duration wait = Duration.ofMillis(Long.parseLong(arguments[1]));

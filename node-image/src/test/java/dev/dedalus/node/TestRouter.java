@@ -4,10 +4,10 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
 import dev.dedalus.placement.Shard;
-import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.PeerNetwork;
 import dev.dedalus.transport.Receiver;
+import dev.dedalus.transport.TestEpochs;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.transport.address.AddressBook;
@@ -52,7 +52,7 @@ final class TestRouter implements Receiver, AutoCloseable {
     routing = new Routing(placement);
     relations = new WireRelations(placement);
     NetworkSettings settings =
-        NetworkSettings.of(plan, "router-0", new Epoch(1, 1), 0).withTls(tls);
+        NetworkSettings.of(plan, "router-0", TestEpochs.of(1, 1), 0).withTls(tls);
     network =
         new PeerNetwork(
             loop, settings, relations, this, new SimpleMeterRegistry(), System.err::println);

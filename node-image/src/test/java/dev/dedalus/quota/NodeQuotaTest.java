@@ -10,7 +10,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class NodeQuotaTest {
@@ -29,7 +28,7 @@ class NodeQuotaTest {
   }
 
   private static QuotaGrant expected(long bytes, String exceeded, long headroomBytes) {
-    return new QuotaGrant(7, bytes, exceeded, Optional.empty(), OptionalLong.of(headroomBytes));
+    return new QuotaGrant(7, bytes, exceeded, Optional.empty(), headroomBytes);
   }
 
   private double gauge(String name, String resource) {

@@ -2,10 +2,10 @@ package dev.dedalus.router;
 
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.router.request.SampleProgram;
-import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.HomeRouter;
 import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.PeerNetwork;
+import dev.dedalus.transport.TestEpochs;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.transport.address.AddressBook;
@@ -48,7 +48,7 @@ final class EchoNode implements AutoCloseable {
     this.network =
         new PeerNetwork(
             loop,
-            NetworkSettings.of(plan, name, new Epoch(1, 1), 0).withRouters(routers),
+            NetworkSettings.of(plan, name, TestEpochs.of(1, 1), 0).withRouters(routers),
             relations,
             this::arrived,
             new SimpleMeterRegistry(),

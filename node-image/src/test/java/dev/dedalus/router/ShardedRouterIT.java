@@ -15,13 +15,13 @@ import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.ShardedSample;
 import dev.dedalus.semantics.RejectReply;
-import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.HomeRouter;
 import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.PeerNetwork;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.QuotaQuery;
 import dev.dedalus.transport.Receiver;
+import dev.dedalus.transport.TestEpochs;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.transport.address.AddressBook;
@@ -71,7 +71,7 @@ class ShardedRouterIT {
       PeerNetwork node =
           new PeerNetwork(
               group.next(),
-              NetworkSettings.of(PLAN, name, new Epoch(1, 1), 0),
+              NetworkSettings.of(PLAN, name, TestEpochs.of(1, 1), 0),
               relations,
               new Receiver() {
                 @Override

@@ -17,11 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Processes of one plan check that they belong to the same deployment. */
 class DeploymentsIT {
   @ParameterizedTest
-  @CsvSource({"one, 3, one", "'', 3, one", "one, 3, ''", "'', 2, one"})
-  void sameOrMissingIdentityIsAccepted(String ofSender, int level, String ofReceiver)
-      throws Exception {
-    try (TestPeer sender = start("a", level, ofSender);
-        TestPeer receiver = start("b", 3, ofReceiver)) {
+  @CsvSource({"one, one", "'', one", "one, ''"})
+  void sameOrMissingIdentityIsAccepted(String ofSender, String ofReceiver) throws Exception {
+    try (TestPeer sender = start("a", ofSender);
+        TestPeer receiver = start("b", ofReceiver)) {
       sender.addresses(at(receiver.port()));
       sender.send("b", 1, 1, 0);
 
@@ -32,9 +31,9 @@ class DeploymentsIT {
 
   @Test
   void foreignPeerLeavesNoTrace() throws Exception {
-    try (TestPeer sender = start("a", 3, "one");
-        TestPeer foreign = start("b", 3, "two");
-        TestPeer own = start("b", 3, "one")) {
+    try (TestPeer sender = start("a", "one");
+        TestPeer foreign = start("b", "two");
+        TestPeer own = start("b", "one")) {
       sender.addresses(at(foreign.port()));
       sender.send("b", 1, 1, 0);
 
@@ -53,7 +52,7 @@ class DeploymentsIT {
 
   @Test
   void repairReachesOnlyTheOwnDeployment() throws Exception {
-    try (TestPeer peer = start("b", 3, "one")) {
+    try (TestPeer peer = start("b", "one")) {
       assertEquals("its address leads to another deployment", repairFailure(peer.port(), "two"));
       assertEquals("it is not a node", repairFailure(peer.port(), "one"));
     }
@@ -92,8 +91,8 @@ class DeploymentsIT {
     return text.isEmpty() ? Optional.empty() : Optional.of(new DeploymentId(text));
   }
 
-  private static TestPeer start(String name, long level, String deployment) throws IOException {
-    Epoch epoch = new Epoch(1, 0xded41e7e_00000000L | level << 28);
+  private static TestPeer start(String name, String deployment) throws IOException {
+    Epoch epoch = TestEpochs.of(1, 0);
     return new TestPeer(
         NetworkSettings.of("plan", name, epoch, 0).withDeployment(identity(deployment)));
   }

@@ -1,7 +1,9 @@
 package dev.dedalus.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -13,20 +15,16 @@ class EpochTest {
   void startingProcessAnnouncesItsLevelInEveryIncarnation() {
     Epoch epoch = Epoch.starting(5, random);
     assertEquals(0xded41e7e3L, epoch.random() >>> 28);
-    assertEquals(ProtocolLevel.EXTENDED, epoch.level());
-    assertEquals(ProtocolLevel.EXTENDED, epoch.after(new Epoch(9, 1)).level());
+    assertTrue(epoch.isSupported());
+    assertTrue(epoch.after(new Epoch(9, 1)).isSupported());
     assertNotEquals(epoch, Epoch.starting(5, random));
   }
 
   @Test
-  void laterLevelIncludesTheExtensions() {
-    assertEquals(ProtocolLevel.EXTENDED, new Epoch(5, 0xded41e7e_20000000L).level());
-  }
-
-  @Test
-  void epochWithoutTheMarkHasTheBaseLevel() {
-    assertEquals(ProtocolLevel.BASE, new Epoch(5, random.nextLong()).level());
-    assertEquals(ProtocolLevel.BASE, new Epoch(5, 0xded41e7e_0fffffffL).level());
-    assertEquals(ProtocolLevel.UNKNOWN, Epoch.NONE.level());
+  void onlyLevel3AndLaterLevelsAreSupported() {
+    assertTrue(new Epoch(5, 0xded41e7e_40000000L).isSupported());
+    assertFalse(new Epoch(5, 0xded41e7e_2fffffffL).isSupported());
+    assertFalse(new Epoch(5, 0x30000000L).isSupported());
+    assertFalse(Epoch.NONE.isSupported());
   }
 }

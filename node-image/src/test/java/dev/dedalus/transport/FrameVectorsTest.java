@@ -12,7 +12,6 @@ import dev.dedalus.client.Refused;
 import dev.dedalus.client.Retire;
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameDecoder;
-import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
@@ -37,7 +36,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -145,7 +143,7 @@ class FrameVectorsTest {
   }
 
   @Test
-  void framesOfLevel3AreAsDescribed() throws Exception {
+  void dataStateAndIdentifyAreAsDescribed() throws Exception {
     assertWritten("frames/data-state", DataState.READY::write);
     assertEquals(DataState.READY, DataState.read(frame("frames/data-state")));
     assertEquals(FrameType.IDENTIFY, frame("frames/identify").type());
@@ -163,7 +161,7 @@ class FrameVectorsTest {
     QuotaQuery query = new QuotaQuery(4_096);
     assertArrayEquals(Vectors.read("frames/quota-query").bytes(), written(query::write));
     assertEquals(query, QuotaQuery.read(frame("frames/quota-query")));
-    QuotaGrant grant = new QuotaGrant(4_096, 0, "full");
+    QuotaGrant grant = new QuotaGrant(4_096, 0, "full", Optional.empty(), -5);
     assertArrayEquals(Vectors.read("frames/quota-grant").bytes(), written(grant::write));
     assertEquals(grant, QuotaGrant.read(frame("frames/quota-grant")));
   }
@@ -176,35 +174,8 @@ class FrameVectorsTest {
   }
 
   @Test
-  void onlyARouterOfLevel2GetsTheCreditForConsumers() throws Exception {
-    AnswerCredit credit = new AnswerCredit(List.of(0L, 10L, 20L, 30L, 40L, 50L), true);
-    QuotaGrant grant = new QuotaGrant(4_096, 512, "", Optional.of(credit));
-    assertWritten(
-        "frames/quota-grant-answers", grant.readableBy(new Epoch(1, 0xded41e7e_10000000L))::write);
-    byte[] whole = written(grant.readableBy(new Epoch(1, 0xded41e7e_20000000L))::write);
-    assertEquals(grant, QuotaGrant.read(FrameLayout.take(Unpooled.wrappedBuffer(whole))));
-  }
-
-  @Test
-  void onlyARouterOfLevel3GetsTheHeadroom() throws Exception {
-    AnswerCredit credit = new AnswerCredit(List.of(0L, 10L, 20L, 30L, 40L, 50L), true);
-    for (Optional<AnswerCredit> answers :
-        List.of(Optional.of(credit), Optional.<AnswerCredit>empty())) {
-      QuotaGrant grant = new QuotaGrant(4_096, 0, "full", answers, OptionalLong.of(-5));
-      assertEquals(grant, asReadBy(0xded41e7e_30000000L, grant));
-      assertEquals(
-          new QuotaGrant(4_096, 0, "full", answers), asReadBy(0xded41e7e_20000000L, grant));
-    }
-  }
-
-  private static QuotaGrant asReadBy(long level, QuotaGrant grant) throws Exception {
-    byte[] bytes = written(grant.readableBy(new Epoch(1, level))::write);
-    return QuotaGrant.read(FrameLayout.take(Unpooled.wrappedBuffer(bytes)));
-  }
-
-  @Test
   void theCreditForAnswersIsAsDescribed() throws Exception {
-    AnswerCredit credit = new AnswerCredit(List.of(0L, 10L, 20L, 30L), true);
+    AnswerCredit credit = new AnswerCredit(List.of(0L, 10L, 20L, 30L, 40L, 50L), true);
     QuotaGrant grant = new QuotaGrant(4_096, 512, "", Optional.of(credit));
     assertWritten("frames/quota-grant-answers", grant::write);
     assertEquals(grant, QuotaGrant.read(frame("frames/quota-grant-answers")));

@@ -75,15 +75,12 @@ class PeerNetworkIT {
   }
 
   @Test
-  void quotaQueriesOpenAConnectionAndGoOnlyToPeersThatKnowThem() throws Exception {
+  void quotaQueriesOpenAConnection() throws Exception {
     TestPeer router = start(TestPeer.settings("router"));
     start(NetworkSettings.of("plan", "new", Epoch.starting(1, new SplittableRandom(1)), 0));
-    TestPeer old = start(TestPeer.settings("old"));
-    router.query("old", 4, QuotaQuery.Outcome.UNSUPPORTED);
     router.query("absent", 4, QuotaQuery.Outcome.UNREACHABLE);
     router.query("new", 5, QuotaQuery.Outcome.SENT);
     assertEquals(new QuotaGrant(5, 1, "router"), router.awaitGrant().orElseThrow());
-    assertEquals(0, old.counters().framesRejected.get());
 
     // A connection on which queries stay unanswered is replaced.
     router.query("new", -1, QuotaQuery.Outcome.UNREACHABLE);
@@ -211,12 +208,25 @@ class PeerNetworkIT {
 
   @Test
   void anotherPlanIsRefusedByName() throws Exception {
-    TestPeer a = start(NetworkSettings.of("other", "a", new Epoch(1, 1), 0));
+    TestPeer a = start(NetworkSettings.of("other", "a", TestEpochs.of(1, 1), 0));
     TestPeer b = start(TestPeer.settings("b"));
     a.send("b", 1, 1, 10);
     assertEquals("connection from a refused: b runs plan plan, a runs other", b.awaitLog());
     assertEquals("b refuses the connection: it runs another plan", a.awaitLog());
     assertEquals(0, b.unexpected());
+  }
+
+  @Test
+  void aPeerOfAnEarlierLevelIsRefusedInBothDirections() throws Exception {
+    TestPeer old = start(NetworkSettings.of("plan", "a", new Epoch(1, 0xded41e7e_20000000L), 0));
+    TestPeer b = start(TestPeer.settings("b"));
+    old.send("b", 1, 1, 10);
+    assertEquals("connection from a refused: " + Peer.tooOld("a"), b.awaitLog());
+    assertEquals("b refuses the connection: " + Peer.tooOld("a"), old.awaitLog());
+    b.send("a", 1, 1, 10);
+    assertEquals("closing the connection, because " + Peer.tooOld("a"), b.awaitLog());
+    assertEquals(Epoch.NONE, b.run(network -> network.peer("a").epoch()));
+    assertEquals(0, b.unexpected() + old.unexpected());
   }
 
   @Test
@@ -231,31 +241,31 @@ class PeerNetworkIT {
   @Test
   void aProcessWhoseClockIsBehindGoesOnAsALaterLife() throws Exception {
     TestPeer b = start(TestPeer.settings("b"));
-    TestPeer first = start(NetworkSettings.of("plan", "a", new Epoch(7, 0), 0));
+    TestPeer first = start(NetworkSettings.of("plan", "a", TestEpochs.of(7, 0), 0));
     first.send("b", 1, 1, 10);
     assertEquals(ids(1, 1), b.await(1));
     first.close();
-    TestPeer behind = start(NetworkSettings.of("plan", "a", new Epoch(1, 9), 0));
+    TestPeer behind = start(NetworkSettings.of("plan", "a", TestEpochs.of(1, 9), 0));
     behind.send("b", 2, 2, 10);
     behind.awaitResumed();
-    assertEquals(List.of(new Epoch(8, 9)), behind.lives());
+    assertEquals(List.of(TestEpochs.of(8, 9)), behind.lives());
     behind.send("b", 3, 3, 10);
     assertEquals(ids(3, 3), b.await(1), "what was sent in the life before is lost with it");
-    assertEquals(new Epoch(8, 9), b.run(network -> network.peer("a").epoch()));
+    assertEquals(TestEpochs.of(8, 9), b.run(network -> network.peer("a").epoch()));
   }
 
   @Test
   void whoHasMetALaterLifeTellsAProcessThatItTalksTo() throws Exception {
     TestPeer b = start(TestPeer.settings("b"));
-    TestPeer first = start(NetworkSettings.of("plan", "a", new Epoch(7, 0), 0));
+    TestPeer first = start(NetworkSettings.of("plan", "a", TestEpochs.of(7, 0), 0));
     first.send("b", 1, 1, 10);
     assertEquals(ids(1, 1), b.await(1));
     first.close();
-    TestPeer behind = start(NetworkSettings.of("plan", "a", new Epoch(1, 9), 0));
+    TestPeer behind = start(NetworkSettings.of("plan", "a", TestEpochs.of(1, 9), 0));
     // It has nothing to send itself: without being told it would never be talked to.
     b.send("a", 2, 2, 10);
     behind.awaitResumed();
-    assertEquals(List.of(new Epoch(8, 9)), behind.lives());
+    assertEquals(List.of(TestEpochs.of(8, 9)), behind.lives());
     assertEquals(
         "resetting with a later epoch, because b has seen an epoch that is ahead of this clock",
         behind.awaitLog());
@@ -267,10 +277,10 @@ class PeerNetworkIT {
   @Test
   void aProcessWhoseNameAnotherHasTakenIsTold() throws Exception {
     TestPeer b = start(TestPeer.settings("b"));
-    TestPeer early = start(NetworkSettings.of("plan", "a", new Epoch(1, 9), 0));
+    TestPeer early = start(NetworkSettings.of("plan", "a", TestEpochs.of(1, 9), 0));
     early.send("b", 1, 1, 10);
     assertEquals(ids(1, 1), b.await(1));
-    TestPeer late = start(NetworkSettings.of("plan", "a", new Epoch(2, 0), 0));
+    TestPeer late = start(NetworkSettings.of("plan", "a", TestEpochs.of(2, 0), 0));
     late.send("b", 2, 2, 10);
     assertEquals(ids(2, 2), b.await(1));
     early.send("b", 3, 3, 10);
@@ -308,7 +318,7 @@ class PeerNetworkIT {
     first.close();
     a.send("b", 2, 2, 10);
     a.await(network -> !network.reaches("b"));
-    TestPeer second = start(NetworkSettings.of("plan", "b", new Epoch(2, 0), 0));
+    TestPeer second = start(NetworkSettings.of("plan", "b", TestEpochs.of(2, 0), 0));
     a.await(network -> network.reaches("b"));
     a.send("b", 3, 3, 10);
     assertEquals(ids(3, 3), second.await(1));
@@ -323,7 +333,7 @@ class PeerNetworkIT {
     assertEquals(ids(1, 1), first.await(1));
     first.close();
     a.send("b", 2, 5, 10);
-    TestPeer second = start(NetworkSettings.of("plan", "b", new Epoch(2, 0), 0));
+    TestPeer second = start(NetworkSettings.of("plan", "b", TestEpochs.of(2, 0), 0));
     assertEquals("b has restarted", a.awaitLog());
     a.send("b", 6, 6, 10);
     assertEquals(ids(6, 6), second.await(1));

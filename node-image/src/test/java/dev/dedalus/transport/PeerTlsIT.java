@@ -184,7 +184,7 @@ class PeerTlsIT {
   void plaintextGetsNoByteInModeRequire() throws Exception {
     Socket socket = connect(start(B, credentials(B)));
     ByteBuf hello = Unpooled.buffer();
-    new Hello("guess", A, B, new Epoch(1, 1), Epoch.NONE, 1).write(hello);
+    new Hello("guess", A, B, TestEpochs.of(1, 1), Epoch.NONE, 1).write(hello);
     socket.getOutputStream().write(ByteBufUtil.getBytes(hello));
     assertEquals(-1, socket.getInputStream().read());
   }
@@ -274,7 +274,7 @@ class PeerTlsIT {
     for (String holder : List.of(ROUTER, "alpha-1-0")) {
       TestCredentials held = credentials(holder);
       try (TestPeer impostor =
-          start(NetworkSettings.of("guess", A, new Epoch(99, 1), 0).withTls(held.tls()))) {
+          start(NetworkSettings.of("guess", A, TestEpochs.of(99, 1), 0).withTls(held.tls()))) {
         impostor.send(B, 666, 666, 10);
         assertEquals(
             B + " refuses the connection: the certificate does not have the sender's name",

@@ -42,7 +42,6 @@ class RelayIT {
   private static final String LEADER = "beta-0-0";
   private static final String FOLLOWER = "beta-1-0";
   private static final String OTHER = "beta-2-0";
-  private static final Epoch LEVEL_1 = new Epoch(1, 0xded41e7e_10000000L);
 
   private final TestAuthority authority = TestAuthority.create("ca");
 
@@ -145,13 +144,10 @@ class RelayIT {
   }
 
   @Test
-  void aProcessOfLevel1IsNeitherARelayNorATarget() throws Exception {
+  void aTargetThatNoProcessHasMetGetsNoTunnel() throws Exception {
     TestPeer relay = start(FOLLOWER);
-    TestPeer old = start(LEADER, LEVEL_1);
-    assertFalse(isRelayed(connect(relay), "plan", ROUTER), "its level is unknown");
-    deliver(relay, LEADER, old, 1);
+    start(LEADER);
     assertFalse(isRelayed(connect(relay), "plan", ROUTER));
-    assertEquals(List.of(), relay.run(network -> network.peer(OTHER).link().relays()));
   }
 
   @Test
@@ -167,7 +163,7 @@ class RelayIT {
     Socket tunnel = connect(relay);
     assertTrue(isRelayed(tls.secure(tunnel, FOLLOWER), "plan", ROUTER));
     ByteBuf hello = Unpooled.buffer();
-    new Hello("plan", FOLLOWER, LEADER, new Epoch(9, 1), Epoch.NONE, 1).write(hello);
+    new Hello("plan", FOLLOWER, LEADER, TestEpochs.of(9, 1), Epoch.NONE, 1).write(hello);
     tunnel.getOutputStream().write(ByteBufUtil.getBytes(hello));
     assertEquals(-1, tunnel.getInputStream().read(), "a tunnel does not lend the relay's identity");
   }

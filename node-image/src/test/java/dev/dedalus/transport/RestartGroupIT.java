@@ -48,8 +48,8 @@ class RestartGroupIT {
     for (TestPeer part : List.of(a, b, next)) {
       part.awaitResumed();
     }
-    assertEquals(List.of(new Epoch(2, 1)), a.lives());
-    assertEquals(List.of(new Epoch(2, 1)), b.lives());
+    assertEquals(List.of(TestEpochs.of(2, 1)), a.lives());
+    assertEquals(List.of(TestEpochs.of(2, 1)), b.lives());
     assertEquals(List.of(), next.lives());
     a.send("b", 20, 20, 20);
     b.send("c", 21, 21, 20);
@@ -78,7 +78,7 @@ class RestartGroupIT {
     Set<String> others = new TreeSet<>(PARTS);
     others.remove(name);
     NetworkSettings settings =
-        NetworkSettings.of("plan", name, new Epoch(start, 1), 0)
+        NetworkSettings.of("plan", name, TestEpochs.of(start, 1), 0)
             .withSiblings(others)
             .withGroup(others);
     TestPeer peer = new TestPeer(settings);

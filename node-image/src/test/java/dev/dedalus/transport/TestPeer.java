@@ -59,7 +59,7 @@ final class TestPeer implements Receiver, AutoCloseable {
   }
 
   static NetworkSettings settings(String name) {
-    return NetworkSettings.of("plan", name, new Epoch(1, 1), 0);
+    return NetworkSettings.of("plan", name, TestEpochs.of(1, 1), 0);
   }
 
   EventLoop loop() {

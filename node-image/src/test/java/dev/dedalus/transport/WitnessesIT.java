@@ -112,16 +112,6 @@ class WitnessesIT {
   }
 
   @Test
-  void peerOfTheBaseLevelReceivesNoPosition() throws Exception {
-    TestPeer witness = start("witness", new Epoch(1, 1), LocalStorage.none());
-    TestPeer node = start("node", Epoch.starting(1, random), new FixedStorage(7));
-    node.awaitResumed();
-    node.send("witness", 1, 1, 0);
-    assertEquals(List.of(1L), witness.await(1));
-    assertEquals(Optional.empty(), remembered(witness));
-  }
-
-  @Test
   void silentWitnessDelaysTheStartForALimitedTime() throws Exception {
     ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     opened.add(silent);
@@ -162,24 +152,6 @@ class WitnessesIT {
     start("node", Epoch.starting(1, random), new FixedStorage(7, Set.of("witness", "silent")));
     awaitPosition(witness);
     assertEquals(Optional.of(7L), remembered(witness));
-  }
-
-  @Test
-  void releasedPeerIsASourceOnlyIfItRemembersTheNode() throws Exception {
-    long level2 = 0xded41e7e_20000000L;
-    TestPeer blank = start("witness", new Epoch(1, level2), LocalStorage.none());
-    FixedStorage lost = new FixedStorage(7);
-    lost.awaitsSource = true;
-    TestPeer node = start("node", Epoch.starting(1, random), lost);
-    node.await(network -> network.peer("witness").link().isOpen());
-    assertTrue(node.run(PeerNetwork::isBlocked));
-
-    blank.close();
-    LocalStorage memory = LocalStorage.none();
-    memory.positions().remember("node", new WalPosition(2, 1, 1, 0));
-    start("witness", new Epoch(2, level2), memory);
-
-    node.await(network -> !network.isBlocked());
   }
 
   private static void awaitPosition(TestPeer witness) throws Exception {

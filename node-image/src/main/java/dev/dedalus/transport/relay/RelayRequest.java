@@ -15,7 +15,8 @@ import io.netty.channel.Channel;
  * @param from the physical name of the hop's initiator
  * @param to the physical name of the hop's responder
  * @param target the process at which the tunnel ends, which may be the responder
- * @param targetUnderstands whether the initiator knows that the target understands this frame
+ * @param targetUnderstands whether the initiator has met the target, which therefore understands
+ *     this frame
  */
 public record RelayRequest(
     String plan, String from, String to, String target, boolean targetUnderstands) {

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** A router under the quota of two nodes, "a" and "b", whose answers the test supplies. */
@@ -81,7 +80,7 @@ class QuotaAdmissionTest {
 
   private void answerHeadroom(String node, long bytes) {
     long settled = Objects.requireNonNull(queries.remove(node), "no query").settled();
-    credit.granted(node, new QuotaGrant(settled, 1, "", Optional.empty(), OptionalLong.of(bytes)));
+    credit.granted(node, new QuotaGrant(settled, 1, "", Optional.empty(), bytes));
   }
 
   @Test
@@ -252,15 +251,6 @@ class QuotaAdmissionTest {
   }
 
   @Test
-  void nodesOfAnEarlierReleaseHaveNoQuota() {
-    outcomes.putAll(Map.of("a", Outcome.UNSUPPORTED, "b", Outcome.UNSUPPORTED));
-    advance(50);
-    write(1, 2, 3, 4);
-    assertEquals(4, sent.size());
-    assertTrue(credit.shard(0).covers(1_000 * ONE));
-  }
-
-  @Test
   void aNodeThatHangsDoesNotStopWrites() {
     start(100 * ONE, ONE);
     write(1, 2);
@@ -273,11 +263,11 @@ class QuotaAdmissionTest {
 
   @Test
   void aFullNodeThatIsDownCountsForAMinute() {
-    outcomes.put("a", Outcome.UNSUPPORTED);
     advance(50);
     answer("b", 0, "full");
     outcomes.put("b", Outcome.UNREACHABLE);
     advance(60_000);
+    answer("a", 100 * ONE, "");
     write(1);
     advance(50);
     write(2);

@@ -17,13 +17,11 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
-import dev.dedalus.transport.QuotaQuery;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.IntValue;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,7 +135,6 @@ public final class SampleProgram {
 
   /** Returns the credit of a router whose nodes hold no state. */
   public static CreditLedger unlimitedCredit() {
-    return new CreditLedger(
-        1, new LinkedHashMap<>(), (node, query) -> QuotaQuery.Outcome.UNSUPPORTED);
+    return CreditLedger.unlimited(1);
   }
 }

@@ -66,24 +66,31 @@ final class ShardedTracker implements NodeLinks {
    * @param outcome the result of every quota query
    */
   ShardedTracker(Placement placement, RouterLimits limits, QuotaQuery.Outcome outcome) {
+    this(placement, limits, Optional.of(outcome));
+  }
+
+  private ShardedTracker(
+      Placement placement, RouterLimits limits, Optional<QuotaQuery.Outcome> outcome) {
     this.placement = placement;
     catalogue = ProgramCatalogue.of(placement.program());
     entries = RequestType.of(placement, catalogue);
     replies = ReplyType.of(placement.program(), catalogue);
     credit =
-        CreditLedger.of(
-            placement,
-            (node, query) -> {
-              queries.put(node, query);
-              return outcome;
-            });
+        outcome.isEmpty()
+            ? CreditLedger.unlimited(placement.shards())
+            : CreditLedger.of(
+                placement,
+                (node, query) -> {
+                  queries.put(node, query);
+                  return outcome.get();
+                });
     tracker = new RequestTracker(entries, placement, this, credit, limits, 0);
     credit.advance(0);
   }
 
   /** Creates a router whose nodes have no quota. */
   ShardedTracker(Placement placement, RouterLimits limits) {
-    this(placement, limits, QuotaQuery.Outcome.UNSUPPORTED);
+    this(placement, limits, Optional.empty());
   }
 
   RequestType entry(String request) {
