@@ -41,44 +41,16 @@ public final class RepairInput extends InputStream {
     this.socket = socket;
   }
 
-  /** A refusal by a peer that has not objected to the deployment. */
-  private static final class RefusedException extends IOException {
-    private static final long serialVersionUID = 1;
-
-    RefusedException(String reason) {
-      super(reason);
-    }
-  }
-
-  /**
-   * Sends a request with the deployment's identity. If the receiver refuses for another reason, it
-   * may be of a release without identities, and gets the request once more without it.
-   */
+  /** Sends a request with the deployment's identity, if there is one. */
   public static RepairInput open(
       AddressBook addresses,
       RepairRequest request,
       Optional<DeploymentId> deployment,
       Optional<PeerTls> tls)
       throws IOException {
-    if (deployment.isEmpty()) {
-      return open(addresses, request, tls);
-    }
     String claim = new PlanClaim(request.plan(), deployment).text();
-    RepairInput in =
-        open(
-            addresses,
-            new RepairRequest(claim, request.from(), request.to(), request.action()),
-            tls);
-    try {
-      var _ = in.fill();
-      return in;
-    } catch (RefusedException refused) {
-      in.close();
-      return open(addresses, request, tls);
-    } catch (IOException failed) {
-      in.close();
-      throw failed;
-    }
+    return open(
+        addresses, new RepairRequest(claim, request.from(), request.to(), request.action()), tls);
   }
 
   /** Connects to the request's receiver and sends the request. */
@@ -160,8 +132,7 @@ public final class RepairInput extends InputStream {
     switch (body.readUnsignedByte()) {
       case RepairOutput.DATA -> data = body;
       case RepairOutput.END -> complete = true;
-      case RepairOutput.REFUSED ->
-          throw new RefusedException(body.toString(StandardCharsets.UTF_8));
+      case RepairOutput.REFUSED -> throw new IOException(body.toString(StandardCharsets.UTF_8));
       default -> throw new MalformedFrameException("a REPAIR_DATA frame of an unknown kind");
     }
   }

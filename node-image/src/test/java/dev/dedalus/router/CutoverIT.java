@@ -17,7 +17,6 @@ import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.SampleProgram;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.transport.HomeRouter;
-import dev.dedalus.transport.RefusingPeer;
 import dev.dedalus.transport.deployment.DeploymentId;
 import dev.dedalus.transport.tls.TestCredentials;
 import dev.dedalus.value.Row;
@@ -149,15 +148,6 @@ class CutoverIT {
               .connectSuccessors("next", List.of("127.0.0.1:" + foreign.announcement().port()));
       String message = assertThrows(ExecutionException.class, refused::get).getMessage();
       assertTrue(String.valueOf(message).endsWith("it belongs to another deployment"), message);
-    }
-  }
-
-  @Test
-  void releasedSuccessorIsAskedAgainWithoutTheIdentity() throws Exception {
-    try (EchoPlan old = new EchoPlan("old", 1);
-        RefusingPeer released = new RefusingPeer()) {
-      var _ = old.router(0).connectSuccessors("next", List.of("127.0.0.1:" + released.port()));
-      assertEquals(List.of("next@echo", "next", "next@echo"), released.refuse(3));
     }
   }
 

@@ -9,7 +9,6 @@ import dev.dedalus.transport.deployment.DeploymentId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,17 +54,6 @@ class DeploymentsIT {
     try (TestPeer peer = start("b", "one")) {
       assertEquals("its address leads to another deployment", repairFailure(peer.port(), "two"));
       assertEquals("it is not a node", repairFailure(peer.port(), "one"));
-    }
-  }
-
-  @Test
-  void releasedPeerGetsTheRepairAgainWithoutTheIdentity() throws Exception {
-    try (RefusingPeer released = new RefusingPeer()) {
-      FutureTask<List<String>> plans = new FutureTask<>(() -> released.refuse(2));
-      Thread.startVirtualThread(plans);
-
-      assertEquals("", repairFailure(released.port(), "one"));
-      assertEquals(List.of("plan@one", "plan"), plans.get());
     }
   }
 

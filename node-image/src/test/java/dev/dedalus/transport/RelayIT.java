@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -190,20 +189,6 @@ class RelayIT {
 
     assertFalse(isRelayed(connect(relay), "plan@other", ROUTER));
     assertTrue(isRelayed(connect(relay), "plan@own", ROUTER));
-  }
-
-  @Test
-  void aReleasedTargetIsAskedAgainWithoutTheIdentity() throws Exception {
-    TestPeer relay = start(FOLLOWER);
-    deliver(relay, LEADER, start(LEADER), 1);
-    try (RefusingPeer released = new RefusingPeer()) {
-      ports.put(LEADER, released.port());
-      FutureTask<List<String>> plans = new FutureTask<>(() -> released.refuse(2));
-      Thread.startVirtualThread(plans);
-
-      assertFalse(isRelayed(connect(relay), "plan", ROUTER));
-      assertEquals(List.of("plan@own", "plan"), plans.get());
-    }
   }
 
   /** Asks the follower for a tunnel to the leader, and returns whether it echoes the request. */

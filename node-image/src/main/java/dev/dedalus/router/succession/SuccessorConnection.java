@@ -122,7 +122,7 @@ final class SuccessorConnection extends SimpleChannelInboundHandler<Frame>
       } else if (known == null && frame.type() == FrameType.REFUSE) {
         Refuse refusal = Refuse.read(frame);
         failure = "it refuses the connection: " + refusal.text();
-        owner.refused(this, open, refusal);
+        owner.refused(open, refusal);
         close();
       } else {
         throw new MalformedFrameException("a " + frame.type() + " frame from a successor");

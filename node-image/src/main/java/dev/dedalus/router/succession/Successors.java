@@ -108,10 +108,7 @@ public final class Successors implements SuccessorLinks {
   }
 
   private SuccessorConnection create(int number) {
-    return create(number, channels.deployment().claim(plan));
-  }
-
-  private SuccessorConnection create(int number, String claim) {
+    String claim = channels.deployment().claim(plan);
     return new SuccessorConnection(
         this, number, new ForwardOpen(claim, self, PeerNames.router(number)));
   }
@@ -136,16 +133,9 @@ public final class Successors implements SuccessorLinks {
     cutover.flush();
   }
 
-  /** A router of a release without identities refuses the plan, and is asked again at once. */
-  void refused(SuccessorConnection connection, ForwardOpen sent, Refuse refusal) {
+  void refused(ForwardOpen sent, Refuse refusal) {
     if (refusal.reason() == Refuse.Reason.DEPLOYMENT) {
       channels.deployment().refusedBy(sent.to() + " of the next plan");
-    } else if (refusal.reason() == Refuse.Reason.PLAN
-        && isCurrent(connection)
-        && !sent.plan().equals(plan)) {
-      SuccessorConnection next = create(connection.number(), plan);
-      connections.set(next.number(), next);
-      open(next);
     }
   }
 

@@ -2,10 +2,7 @@ package dev.dedalus.transport.deployment;
 
 import java.util.Optional;
 
-/**
- * The plan field of a connection's first frame: {@code HASH}, or {@code HASH@IDENTITY}. Releases
- * without identities refuse the second form as another plan.
- */
+/** The plan field of a connection's first frame: {@code HASH}, or {@code HASH@IDENTITY}. */
 public record PlanClaim(String hash, Optional<DeploymentId> deployment) {
   private static final char SEPARATOR = '@';
 

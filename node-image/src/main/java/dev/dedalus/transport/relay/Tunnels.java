@@ -71,13 +71,8 @@ public final class Tunnels {
       boolean targetUnderstands,
       Consumer<Channel> opened,
       Runnable failed) {
-    dial(
-        new RelayRequest(deployment.claim(plan), self, via, target, targetUnderstands),
-        opened,
-        failed);
-  }
-
-  private void dial(RelayRequest request, Consumer<Channel> opened, Runnable failed) {
+    RelayRequest request =
+        new RelayRequest(deployment.claim(plan), self, via, target, targetUnderstands);
     Hop hop = new Hop(request, opened, failed);
     later(SETUP_MILLIS_MAX, hop::fail);
     dialer.connect(request.to(), hop, hop::fail);
@@ -178,15 +173,6 @@ public final class Tunnels {
         } else if (DeploymentCheck.isMismatch(frame)) {
           deployment.refusedBy(request.to());
           fail();
-        } else if (frame.type() == FrameType.REFUSE && !ended && !request.plan().equals(plan)) {
-          // The responder may be of a release without identities.
-          ended = true;
-          var _ = context.close();
-          dial(
-              new RelayRequest(
-                  plan, self, request.to(), request.target(), request.targetUnderstands()),
-              opened,
-              failed);
         } else {
           fail();
         }
