@@ -63,15 +63,11 @@ final class BackupCommand implements Callable<Integer> {
       return target.takeFromDirectory(Path.of(name), terminal);
     }
     RunningProtocol.Reach reach = running.requireNodes(name, terminal).reach();
-    if (reach.plan().isEmpty()) {
-      throw CommandException.input(
-          name + " runs an earlier version, which does not support backups");
-    }
     if (reach.copyPorts().isEmpty()) {
       throw CommandException.input(name + " has no durable state to back up");
     }
     try {
-      Path plan = reach.plan().get();
+      Path plan = reach.plan().orElseThrow();
       Map<String, Endpoint> ports = TransferPorts.of(plan, reach.copyPorts());
       return target.isFromSurvivor()
           ? target.takeFromSurvivors(

@@ -203,12 +203,7 @@ final class CallCommand implements Callable<Integer> {
       }
       throw e;
     }
-    FieldDetails declared = client.details(reply.relation());
-    FieldDetails details =
-        declared.types().isEmpty()
-            ? ReplyText.detailsInPlan(
-                reply, running.find(name).flatMap(local -> local.reach().plan()))
-            : declared;
+    FieldDetails details = client.details(reply.relation());
     switch (output) {
       case text -> terminal.print(ReplyText.text(reply, details));
       case json -> terminal.print(ReplyText.json(reply, details));

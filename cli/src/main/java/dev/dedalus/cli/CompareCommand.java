@@ -41,11 +41,7 @@ final class CompareCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     RunningProtocol.Reach reach = running.requireNodes(name, terminal).reach();
-    Path plan =
-        reach
-            .plan()
-            .orElseThrow(() ->
-                CommandException.failed(name + " runs an earlier version, which cannot be copied"));
+    Path plan = reach.plan().orElseThrow();
     try {
       return report.run(
           name, PlanFile.read(plan), TransferPorts.of(plan, reach.copyPorts()), terminal);

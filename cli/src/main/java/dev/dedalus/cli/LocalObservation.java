@@ -27,13 +27,9 @@ record LocalObservation(Deployment deployment, ObservedLoad load) {
   static LocalObservation of(
       RunningProtocols running, String name, MachineProfile profile, Terminal terminal)
       throws CommandException {
-    RunningProtocol.Reach reach = running.require(name, terminal).reach();
-    if (reach.plan().isEmpty()) {
-      throw CommandException.input(
-          name + " runs an earlier version, which does not report its load");
-    }
+    RunningProtocol.Reach reach = running.requireNodes(name, terminal).reach();
     try {
-      Plan plan = PlanFile.read(reach.plan().get());
+      Plan plan = PlanFile.read(reach.plan().orElseThrow());
       terminal.progress("watching " + name);
       BenchTarget target = BenchTarget.observed(reach.healthPorts(), plan.placement());
       return new LocalObservation(

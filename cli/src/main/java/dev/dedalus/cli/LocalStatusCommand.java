@@ -94,10 +94,8 @@ final class LocalStatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    if (name.isPresent()
-        && running.requireNodes(name.get(), terminal).reach().healthPorts().isEmpty()) {
-      throw CommandException.input(
-          name.get() + " runs an earlier version, which does not report its status");
+    if (name.isPresent()) {
+      var _ = running.requireNodes(name.get(), terminal);
     }
     signal.attend();
     var _ = look();

@@ -81,11 +81,7 @@ final class QueryCommand implements Callable<Integer> {
       query.onPage(reach.devPage().get(), terminal);
       return;
     }
-    Path plan =
-        reach
-            .plan()
-            .orElseThrow(
-                () -> new IOException("it runs an earlier version, which cannot be copied"));
+    Path plan = running.requireNodes(source, terminal).reach().plan().orElseThrow();
     query.onNodes(
         PlanFile.read(plan),
         TransferPorts.ofQueries(plan, reach.copyPorts().keySet()),

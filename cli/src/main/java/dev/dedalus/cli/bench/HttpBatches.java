@@ -63,11 +63,7 @@ final class HttpBatches implements LoadConnection {
       flush();
     } else {
       pool.close();
-      outcomes
-          .session()
-          .closed(
-              "POST /v1/sessions has the status %d; batches need a node image after 0.5.0"
-                  .formatted(status));
+      outcomes.session().closed("POST /v1/sessions has the status " + status);
     }
   }
 

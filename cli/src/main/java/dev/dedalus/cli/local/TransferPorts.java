@@ -32,10 +32,7 @@ public final class TransferPorts {
     ports.forEach((node, port) ->
         addresses.put(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
     Path secret = RunDirectory.at(plan.resolveSibling(".")).transferSecret();
-    // A cluster that an earlier release started has no secret, and would not understand one.
-    return Files.notExists(secret)
-        ? Endpoint.at(addresses)
-        : TransferSecret.read(secret).presentTo(Endpoint.at(addresses));
+    return TransferSecret.read(secret).presentTo(Endpoint.at(addresses));
   }
 
   /** Returns the {@link QueryPort} of each of some nodes. */

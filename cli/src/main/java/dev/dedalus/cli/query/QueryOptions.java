@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -89,34 +88,14 @@ public final class QueryOptions {
       throws IOException, CommandException {
     Query query = query(plan);
     Map<String, Endpoint> endpoints = new TreeMap<>(ports);
-    AtomicBoolean hasGreeted = new AtomicBoolean();
-    endpoints.replaceAll((_, port) -> recordingGreeting(port, hasGreeted));
+    endpoints.replaceAll((_, port) -> QueryPort.of(port));
     Path file = scratch.resolve("copy");
-    try {
-      var _ =
-          new BackupWriter("query", plan, endpoints)
-              .take(BackupWriter.Coverage.AVAILABLE_NODES, Backup.to(file));
-    } catch (IOException failed) {
-      // An old node lacks the port, so it looks like a node that is down. The nodes of a plan run
-      // the same release except during a rolling update, so one greeting rules old nodes out.
-      throw hasGreeted.get() || failed.getCause() instanceof Endpoint.ForbiddenException
-          ? failed
-          : new IOException(
-              Causes.describe(failed)
-                  + ". For nodes of release 0.4 or earlier, take a backup and query that",
-              failed);
-    }
+    var _ =
+        new BackupWriter("query", plan, endpoints)
+            .take(BackupWriter.Coverage.AVAILABLE_NODES, Backup.to(file));
     try (BackupFile copy = BackupFile.open(file)) {
       print(query, plan, copy, terminal);
     }
-  }
-
-  private static Endpoint recordingGreeting(Endpoint port, AtomicBoolean hasGreeted) {
-    return millisMax -> {
-      var stream = QueryPort.of(port).connect(millisMax);
-      hasGreeted.set(true);
-      return stream;
-    };
   }
 
   /** Queries a backup, as of the time when it was taken. */

@@ -11,7 +11,7 @@ import java.util.Map;
  * The timeline of a local protocol's latest migration.
  *
  * @param waitedMillis how long requests were paused
- * @param stages empty if an earlier release runs the protocol
+ * @param stages empty before the first migration
  */
 public record LastMigration(long waitedMillis, Map<Timeline.Stage, Duration> stages) {
   /** The protocol has not migrated. */

@@ -29,8 +29,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
    *
    * @param clientHost the address of the client ports; all other ports are on loopback
    * @param clientPorts router by router; empty while it starts
-   * @param healthPorts where processes say how they do, by their names; an earlier version names
-   *     none
+   * @param healthPorts the health port of each process, by its name
    * @param copyPorts where nodes hand out copies of what they keep, by their names
    * @param plan the file with what runs
    * @param moves whether it can get another plan

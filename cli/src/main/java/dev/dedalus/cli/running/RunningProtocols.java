@@ -105,6 +105,10 @@ public final class RunningProtocols {
               + found.reach().devPage().get()
               + "; this command needs 'dedalus run'");
     }
+    if (found.reach().plan().isEmpty()) {
+      throw CommandException.input(
+          name + " was started by a version before 0.6.0; stop it, and run it again with this one");
+    }
     return found;
   }
 

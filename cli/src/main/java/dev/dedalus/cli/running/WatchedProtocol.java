@@ -26,11 +26,11 @@ public final class WatchedProtocol implements Supplier<Optional<MonitorTarget>> 
     this.name = name;
   }
 
-  /** Empty if it does not run, is starting, or is run by an earlier version. */
+  /** Empty if it does not run, is starting, or has no node processes. */
   @Override
   public Optional<MonitorTarget> get() {
     Optional<RunningProtocol.Reach> found = running.find(name).map(RunningProtocol::reach);
-    if (found.isEmpty() || found.get().plan().isEmpty() || found.get().healthPorts().isEmpty()) {
+    if (found.isEmpty() || found.get().plan().isEmpty()) {
       return Optional.empty();
     }
     RunningProtocol.Reach reach = found.get();

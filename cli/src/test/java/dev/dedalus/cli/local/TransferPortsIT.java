@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class TransferPortsIT {
@@ -31,11 +30,6 @@ class TransferPortsIT {
     } finally {
       run.delete();
     }
-  }
-
-  @Test
-  void presentsNothingToTheNodesOfAnEarlierRelease(@TempDir Path run) throws IOException {
-    assertARequestArrives(run.resolve("plan.json"), Optional.empty());
   }
 
   private static void assertARequestArrives(Path plan, Optional<TransferSecret> required)

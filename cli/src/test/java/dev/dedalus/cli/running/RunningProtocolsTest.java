@@ -11,6 +11,7 @@ import dev.dedalus.admin.cutover.Timeline;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
 import dev.dedalus.cli.terminal.CommandException;
+import dev.dedalus.cli.terminal.Terminal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -84,16 +85,16 @@ class RunningProtocolsTest {
   }
 
   @Test
-  void whatAnEarlierVersionRunsHasNoHealthPorts() throws IOException {
+  void aRunOfAnEarlierVersionKeepsItsNameAndIsRefused() throws IOException {
     ProcessHandle self = ProcessHandle.current();
     write(
         "{\"name\":\"old\",\"process\":%d,\"started\":\"%s\",\"clientPorts\":[1],\"moves\":false}"
             .formatted(self.pid(), ProcessStart.of(self)));
-    RunningProtocol.Reach reach = running().find("old").orElseThrow().reach();
-    assertEquals(List.of(1), reach.clientPorts());
-    assertEquals(InetAddress.ofLiteral("127.0.0.1"), reach.clientHost());
-    assertEquals(Map.of(), reach.healthPorts());
-    assertEquals(Optional.empty(), reach.next());
+    assertThrows(CommandException.class, () -> running().claim("old"));
+    Terminal terminal = new Terminal(System.out, System.err, false, "dedalus");
+    CommandException refusal =
+        assertThrows(CommandException.class, () -> running().requireNodes("old", terminal));
+    assertTrue(String.valueOf(refusal.getMessage()).contains("a version before 0.6.0"));
   }
 
   @Test
