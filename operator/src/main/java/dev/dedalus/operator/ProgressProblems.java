@@ -39,11 +39,7 @@ final class ProgressProblems {
             .sorted(Comparator.comparing(report -> report.status().cause().isEmpty()))
             .flatMap(report -> problem(report, fetched).stream())
             .toList();
-    List<String> explained =
-        reported.stream()
-            .filter(problem -> !problem.is(Reason.BudgetNeedsNewerImage))
-            .map(PodProblem::pod)
-            .toList();
+    List<String> explained = reported.stream().map(PodProblem::pod).toList();
     return fetched.withProblems(
         Stream.of(
                 reported.stream(),

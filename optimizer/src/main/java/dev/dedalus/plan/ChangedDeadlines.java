@@ -99,7 +99,7 @@ public final class ChangedDeadlines {
         .orElse(-1);
   }
 
-  /** Such a column needs no check, so nodes of earlier releases can still receive it. */
+  /** Such a column needs no check. */
   private static boolean hasDistantDefault(
       CheckedProgram next, String name, Conversion conversion, String column) {
     Conversion.Table table = Objects.requireNonNull(conversion.tables().get(name));

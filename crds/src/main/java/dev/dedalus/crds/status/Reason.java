@@ -236,10 +236,6 @@ public enum Reason {
       Degraded,
       "An unfinished cutover has stopped a node of the active plan.",
       "See [Rollback](../operate/migration.md#rollback) if it lasts."),
-  BudgetNeedsNewerImage(
-      Degraded,
-      "The node image is of an earlier release, and ignores `spec.requestBudget`.",
-      "Set `spec.plan.nodeImage` to `Follow`, or remove the budget."),
   MessagesStalled(
       Degraded,
       "The messages of a channel, or the timers of a table, have made no progress for 30 seconds"

@@ -68,8 +68,7 @@ public final class StatusBuilder {
           Reason.PodsRefused,
           Reason.ServiceBlocked,
           Reason.StepStuck,
-          Reason.NodeFenced,
-          Reason.BudgetNeedsNewerImage);
+          Reason.NodeFenced);
 
   private final StatusInputs inputs;
   private final Conditions conditions;
@@ -405,9 +404,6 @@ public final class StatusBuilder {
           true,
           Reason.QuotaExceeded,
           problems(Reason.QuotaExceeded) + remedy);
-    } else if (hasProblem(Reason.BudgetNeedsNewerImage)) {
-      Reason reason = Reason.BudgetNeedsNewerImage;
-      conditions.add(ConditionType.Degraded, true, reason, problems(reason));
     } else if (hasProblem(Reason.VolumeMismatch)) {
       conditions.add(
           ConditionType.Degraded, true, Reason.VolumeMismatch, problems(Reason.VolumeMismatch));

@@ -74,8 +74,7 @@ final class ControlClient implements AutoCloseable {
     return command.split("[ \n]", 2)[0];
   }
 
-  /** Like {@link #call}, but also returns an answer that reports a failure. */
-  String ask(String command, Duration timeout) throws IOException {
+  private String ask(String command, Duration timeout) throws IOException {
     String answer = "";
     try {
       connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));

@@ -54,7 +54,7 @@ public final class ControlGroup implements AutoCloseable {
 
   /**
    * Lets the new processes of a migration warm up their networks. This only shortens the pause, so
-   * a process that fails to do it, or lacks the command, is ignored.
+   * a process that fails to do it is ignored.
    */
   public static void warmUp(Map<String, Endpoint> processes, Scheduler scheduler) {
     try (ControlGroup group = connect(processes, scheduler)) {
@@ -65,15 +65,14 @@ public final class ControlGroup implements AutoCloseable {
   /**
    * Tells a process the IP addresses of host names.
    *
-   * @throws IOException if the process is unreachable. One that answers but lacks the command is no
-   *     error, because DNS serves it later.
+   * @throws IOException if the process is unreachable, or refuses the addresses
    */
   public static void sendHosts(String name, Endpoint process, Map<String, String> hosts)
       throws IOException {
     StringBuilder command = new StringBuilder(ControlProtocol.HOSTS + " " + hosts.size());
     hosts.forEach((host, address) -> command.append('\n').append(host).append(' ').append(address));
     try (ControlClient client = ControlClient.connect(name, process)) {
-      var _ = client.ask(command.toString(), COMMAND_TIMEOUT);
+      var _ = client.call(command.toString(), COMMAND_TIMEOUT);
     }
   }
 
