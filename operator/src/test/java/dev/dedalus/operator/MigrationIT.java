@@ -212,11 +212,6 @@ class MigrationIT {
         .inNamespace(fixture.namespace)
         .withName(name)
         .patch(merge, "{\"spec\": {\"selector\": {\"" + ObjectLabels.REVISION + "\": null}}}");
-    fixture
-        .client
-        .resource(fixture.protocol(name))
-        .subresource("status")
-        .patch(merge, "{\"status\": {\"migration\": {\"stage\": \"Cutover\"}}}");
   }
 
   @Test
