@@ -142,7 +142,7 @@ class ReplicatedQuotaTest {
 
   @Test
   void aFullHeapCountsOnlyWhileItsNodeRuns() {
-    budget(PLENTY, PLENTY, PLENTY, PLENTY);
+    budget(PLENTY, PLENTY, PLENTY, PLENTY, PLENTY, PLENTY);
     grant(0, 0, "full");
     assertEquals("1 QUOTA", keyed("put"));
     router.advance(6_000);
@@ -153,8 +153,9 @@ class ReplicatedQuotaTest {
 
   @Test
   void oneSmallDiskDoesNotLowerTheBudget() {
-    budget(PLENTY, PLENTY, PLENTY, PLENTY);
-    Optional<AnswerCredit> none = Optional.of(new AnswerCredit(List.of(0L, 0L, 0L, 0L), true));
+    budget(PLENTY, PLENTY, PLENTY, PLENTY, PLENTY, PLENTY);
+    Optional<AnswerCredit> none =
+        Optional.of(new AnswerCredit(List.of(0L, 0L, 0L, 0L, 0L, 0L), true));
     router.grant("store-0-0", MB, "", none);
     assertEquals("sent", keyed("put"));
     router.grant("store-1-0", MB, "", none);
@@ -163,14 +164,14 @@ class ReplicatedQuotaTest {
 
   @Test
   void readsGiveWayFirstAndRequestsWithoutAKeyNever() {
-    budget(0L, MB, MB, MB);
+    budget(0L, MB, MB, MB, MB, MB);
     assertEquals(List.of("retry-only", "sent"), List.of(keyed("get"), keyed("delete")));
-    budget(0L, 0L, MB, MB);
+    budget(0L, 0L, MB, MB, MB, MB);
     assertEquals(List.of("sent", "sent"), List.of(keyed("delete"), keyed("put")));
-    budget(0L, 0L, 0L, MB);
+    budget(0L, 0L, 0L, MB, 0L, MB);
     assertEquals(List.of("sent", "retry-only"), List.of(keyed("delete"), keyed("put")));
     assertEquals("sent", send(SESSION, "put", 0, 1, Long.MIN_VALUE));
-    budget(0L, 0L, 0L, 0L);
+    budget(0L, 0L, 0L, 0L, 0L, 0L);
     router.sent.clear();
     router.tracker.submitNext(
         router.tracker.session(new ClientValue(-2, 0)).orElseThrow(),
@@ -183,9 +184,9 @@ class ReplicatedQuotaTest {
 
   @Test
   void beyondTheBudgetASessionMustFreeItsAnswers() {
-    budget(MB, MB, MB, MB);
+    budget(MB, MB, MB, MB, MB, MB);
     assertEquals("sent", send(SESSION, "delete", 0, 5, 5));
-    budget(0L, 0L, 0L, 0L);
+    budget(0L, 0L, 0L, 0L, 0L, 0L);
     assertEquals("retry-only", send(SESSION, "delete", 0, 6, 5));
     assertEquals("retry-only", send(SESSION, "delete", 1, 7, 7));
     assertEquals("sent", send(SESSION, "delete", 0, 8, 6));
@@ -194,7 +195,7 @@ class ReplicatedQuotaTest {
 
   @Test
   void concurrentReadsWaitUntilTheNodesHaveCountedTheEarlierAnswers() {
-    budget(2 * MB, PLENTY, PLENTY, PLENTY);
+    budget(2 * MB, PLENTY, PLENTY, PLENTY, PLENTY, PLENTY);
     assertEquals(
         List.of("sent", "sent", "held"), List.of(keyed("get"), keyed("get"), keyed("get")));
     assertEquals("sent", keyed("put"));
@@ -203,18 +204,18 @@ class ReplicatedQuotaTest {
     router.reply("found", 0, 1, Row.of(Value.of(1), Value.of("x".repeat(1_000_000))));
     router.advance(50);
     assertEquals(List.of(), router.sent);
-    budget(0L, PLENTY, PLENTY, PLENTY);
+    budget(0L, PLENTY, PLENTY, PLENTY, PLENTY, PLENTY);
     assertEquals("retry-only", outcome());
   }
 
   @Test
   void aLateRejectionDoesNotEndAnAttemptThatMayRun() {
     Answer.Refused refusal = new Answer.Refused(RefusalReason.QUOTA, "budget");
-    budget(0L, 0L, 0L, 0L);
+    budget(0L, 0L, 0L, 0L, 0L, 0L);
     assertEquals("retry-only", send(SESSION, "put", 0, 1, 1));
     router.tracker.rejected(0, SESSION, 1, refusal);
     assertEquals(List.of("1 QUOTA"), router.ended);
-    budget(MB, MB, MB, MB);
+    budget(MB, MB, MB, MB, MB, MB);
     assertEquals("sent", send(SESSION, "put", 0, 1, 1));
     router.tracker.rejected(0, SESSION, 1, refusal);
     assertEquals(List.of(), router.ended);
