@@ -7,7 +7,7 @@ metadata: {name: kv-backup}
 spec:
   program: {library: kv}
   workload: {transport: Binary}
-  goals: {maxPods: 9}
+  goals: {maxPods: 10}
   access: {from: [{podSelector: {}}]}
   backup:
     schedule: "0 3 * * *"

@@ -10,7 +10,7 @@ spec:
     requests:
       - {name: put, share: 0.5, payloadBytes: 16}
       - {name: get, share: 0.5, payloadBytes: 16}
-  # Seven nodes and two routers. With more pods, the store is sharded (see kv-sharded.yaml).
-  goals: {maxPods: 9}
+  # Eight nodes and two routers. From 12 pods on, the store is sharded (see kv-sharded.yaml).
+  goals: {maxPods: 10}
   # On Kubernetes, only pods in the protocol's namespace may connect.
   access: {from: [{podSelector: {}}]}

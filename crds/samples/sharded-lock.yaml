@@ -11,6 +11,6 @@ spec:
       - {name: acquire, share: 0.4}
       - {name: renew, share: 0.2}
       - {name: release, share: 0.4}
-  goals: {maxPods: 11}
+  goals: {maxPods: 13}
   # On Kubernetes, only pods in the protocol's namespace may connect.
   access: {from: [{podSelector: {}}]}

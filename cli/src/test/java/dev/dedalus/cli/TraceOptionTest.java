@@ -109,7 +109,8 @@ class TraceOptionTest {
     String manifest =
         Files.readString(Path.of("../crds/samples/kv.yaml"))
             .replace(
-                "  goals: {maxPods: 9}", "  durability: {mode: Ephemeral}\n  goals: {maxPods: 99}");
+                "  goals: {maxPods: 10}",
+                "  durability: {mode: Ephemeral}\n  goals: {maxPods: 99}");
     Path kv = Files.writeString(directory.resolve("kv.yaml"), manifest);
     Outcome outcome =
         Outcome.of(

@@ -21,14 +21,14 @@ class MeasuredPlansTest {
   @Tag("slow-rewrites")
   void kvOn24Pods() throws IOException {
     assertShape(
-        "kv-sharded", 24, "pods 24, shards 8, routers 2, proposer 4, acceptor 2, replica 4");
+        "kv-sharded", 24, "pods 24, shards 4, routers 2, proposer 2, acceptor 2, replica 4");
   }
 
   @Test
   @Tag("slow-rewrites")
   void kvOn48Pods() throws IOException {
     assertShape(
-        "kv-sharded", 48, "pods 47, shards 32, routers 4, proposer 6, acceptor 3, replica 11");
+        "kv-sharded", 48, "pods 48, shards 8, routers 4, proposer 4, acceptor 4, replica 8");
   }
 
   @Test

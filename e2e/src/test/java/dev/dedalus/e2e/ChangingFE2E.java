@@ -22,15 +22,15 @@ class ChangingFE2E {
     new Charts(cluster).prepare(NAMESPACE);
     KeyValues store = new KeyValues(cluster, NAMESPACE);
     try {
-      store.run("kv", KV.formatted(1, 8));
+      store.run("kv", KV.formatted(1, 9));
       store.fill("kv");
 
-      migrate(store, KV.formatted(2, 12));
-      assertEquals("12/12", store.field("ded/kv", "{.status.pods}"));
+      migrate(store, KV.formatted(2, 14));
+      assertEquals("14/14", store.field("ded/kv", "{.status.pods}"));
       store.requireAll("kv");
 
-      migrate(store, KV.formatted(1, 8));
-      assertEquals("8/8", store.field("ded/kv", "{.status.pods}"));
+      migrate(store, KV.formatted(1, 9));
+      assertEquals("9/9", store.field("ded/kv", "{.status.pods}"));
       store.requireAll("kv");
       assertEquals("", store.field("ded/kv", "{.status.lastDataLoss}"));
     } finally {

@@ -50,8 +50,9 @@ class HostLossE2E {
 
     store.awaitReady("kv");
     assertEquals(List.of(), podsWithVolumesOn(host));
-    // From here on, all data comes from the replica that was rebuilt.
+    // From here on, all data is in replicas that were rebuilt.
     plugin.run("replace", "kv", "replica-1-0", "--allow-ready");
+    plugin.run("replace", "kv", "replica-2-0", "--allow-ready");
     store.requireAll("kv");
   }
 

@@ -44,7 +44,7 @@ class PowerFailureE2E {
     store.fill("kv");
     store.kubectl(
         "delete", "pods", "--selector=dedalus.dev/protocol=kv", "--force", "--grace-period=0");
-    store.kubectl("wait", "--for=jsonpath={.status.pods}=8/8", "ded/kv", "--timeout=240s");
+    store.kubectl("wait", "--for=jsonpath={.status.pods}=9/9", "ded/kv", "--timeout=240s");
     store.requireAll("kv");
   }
 
@@ -58,7 +58,7 @@ class PowerFailureE2E {
     String id = new ObjectMapper().readTree(taken).path("id").asText();
     store.kubectl("delete", "ded/kv");
     store.apply(
-        "copy", "program: {library: kv}\n  goals: {maxPods: 9}\n  restore: {backup: " + id + "}");
+        "copy", "program: {library: kv}\n  goals: {maxPods: 10}\n  restore: {backup: " + id + "}");
     store.kubectl("wait", "--for=jsonpath={.status.activePlan}", "ded/copy", "--timeout=120s");
     plugin.run("restore", "copy", file.toString());
     store.awaitReady("copy");

@@ -47,8 +47,8 @@ class ReplaceE2E {
   }
 
   @Test
-  void everyKeyOutlivesTheVolumesOfBothReplicas() throws Exception {
-    for (String node : List.of("replica-0-0", "replica-1-0", "acceptor-0-0")) {
+  void everyKeyOutlivesTheVolumesOfAllReplicas() throws Exception {
+    for (String node : List.of("replica-0-0", "replica-1-0", "replica-2-0", "acceptor-0-0")) {
       String claim = claim("kv-" + node);
       String before = store.field(claim, "{.metadata.uid}");
       plugin.run("replace", "kv", node, "--allow-ready");

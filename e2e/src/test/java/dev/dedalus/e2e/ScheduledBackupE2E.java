@@ -118,14 +118,14 @@ class ScheduledBackupE2E {
     apply(
         after,
         secret(secretKey()),
-        protocol(8, LOCAL_VOLUMES + withLittleCpu(restore("latest", "kv/"))));
+        protocol(9, LOCAL_VOLUMES + withLittleCpu(restore("latest", "kv/"))));
     awaitField(after, "{.status.restore.completed}", "Z");
     after.awaitReady(NAME);
     assertEquals("", warnings(after, "RestoreFailed").strip());
     assertEquals(String.valueOf(shards), after.field(PROTOCOL, "{.status.shards}").strip());
     assertEquals(List.of(), missingKeys(keys));
 
-    // The replica that the backup omits has been rebuilt, and can serve alone.
+    // The replica that the backup omits has been rebuilt, and can stand in for another.
     takeDown(after, "replica", 0, "");
     assertEquals(List.of(), missingKeys(keys));
   }
@@ -142,7 +142,7 @@ class ScheduledBackupE2E {
               + new BackupName(backup.contents().taken(), backup.contents().id(), Optional.empty()),
           Files.readAllBytes(file));
     }
-    apply(after, secret(secretKey()), protocol(8, restore("latest", "kv/")));
+    apply(after, secret(secretKey()), protocol(9, restore("latest", "kv/")));
     awaitField(after, "{.status.restore.completed}", "Z");
     after.awaitReady(NAME);
     assertTrue(after.field(PROTOCOL, "{.status.restore.alignment}").contains("omitted replica[1]"));
@@ -152,7 +152,7 @@ class ScheduledBackupE2E {
     assertEquals(List.of(), missingKeys(100));
 
     String restored = after.activePlan(NAME);
-    apply(after, protocol(8, "parameters: {retention: 16}\n  " + restore("latest", "kv/")));
+    apply(after, protocol(9, "parameters: {retention: 16}\n  " + restore("latest", "kv/")));
     await(() -> !after.activePlan(NAME).equals(restored), () -> after.field(PROTOCOL, "{.status}"));
     after.awaitReady(NAME);
     assertEquals(List.of(), missingKeys(100));
@@ -183,7 +183,7 @@ class ScheduledBackupE2E {
   @Test
   void everyFailureOfTheStoreHasAClearStatusAndLosesNothing() throws Exception {
     // The schedule is never due during the test, so the test decides when a backup starts.
-    apply(before, secret("wrong"), protocol(8, backup("0 0 29 2 *", "kv/")));
+    apply(before, secret("wrong"), protocol(9, backup("0 0 29 2 *", "kv/")));
     before.awaitReady(NAME);
     before.fill(NAME);
     backUpNow("denied");
@@ -206,7 +206,7 @@ class ScheduledBackupE2E {
 
     byte[] intact = server.get(key);
     server.put(key, Arrays.copyOf(intact, intact.length / 2));
-    apply(after, secret(secretKey()), protocol(8, restore(id, "kv/")));
+    apply(after, secret(secretKey()), protocol(9, restore(id, "kv/")));
     awaitField(after, "{.status.restore.lastFailure.message}", "is not a backup, or is incomplete");
     assertTrue(warnings(after, "RestoreFailed").contains(key));
     assertEquals(
@@ -237,7 +237,7 @@ class ScheduledBackupE2E {
             - {protocol: TCP, port: 7402, endPort: 65535}
         """
             .formatted(NAME);
-    apply(before, secret(secretKey()), policy, protocol(8, backup("0 0 29 2 *", "kv/")));
+    apply(before, secret(secretKey()), policy, protocol(9, backup("0 0 29 2 *", "kv/")));
     before.awaitReady(NAME);
     before.fill(NAME);
     backUpNow("relayed");
@@ -269,14 +269,14 @@ class ScheduledBackupE2E {
     return store.kubectl("logs", jobs, "--tail=-1", "--ignore-errors");
   }
 
-  /** Prints the figures of docs/reference/performance.md. Both replicas are in the backup. */
+  /** Prints the figures of docs/reference/performance.md. All replicas are in the backup. */
   @Test
   void aBackupOfAGigabyteFitsTheJobsMemoryLimit() throws Exception {
     Namespaces.useOptimizingJit(cluster, OLD);
     Namespaces.useOptimizingJit(cluster, NEW);
     String large =
         "durability: {size: 8Gi}\n  components: {replica: {resources: {limits: {memory: 4Gi}}}}\n  ";
-    apply(before, secret(secretKey()), protocol(8, large + backup("0 0 29 2 *", "large/")));
+    apply(before, secret(secretKey()), protocol(9, large + backup("0 0 29 2 *", "large/")));
     before.awaitReady(NAME);
     try (PortForward router = PortForward.open(cluster, OLD, NAME, 8080)) {
       for (int key = 0; key < LARGE_VALUES; key++) {
@@ -297,7 +297,7 @@ class ScheduledBackupE2E {
     assertNothingRelayed(before);
     cluster.kubectl("delete", "namespace", OLD, "--timeout=280s");
 
-    apply(after, secret(secretKey()), protocol(8, large + restore("latest", "large/")));
+    apply(after, secret(secretKey()), protocol(9, large + restore("latest", "large/")));
     measure("restore", this::awaitDirectRestore);
     after.awaitReady(NAME);
     try (PortForward router = PortForward.open(cluster, NEW, NAME, 8080)) {

@@ -47,7 +47,7 @@ class ShardsE2E {
 
   @Test
   void everyKeySurvivesASplitItsRevertAndARestore(@TempDir Path temporary) throws Exception {
-    store.run(NAME, KV.formatted(8));
+    store.run(NAME, KV.formatted(9));
     assertEquals(1, shards());
     store.fill(NAME);
 
@@ -56,9 +56,9 @@ class ShardsE2E {
     assertTrue(shards > 1, "shards: " + shards);
     store.requireAll(NAME);
 
-    store.run(NAME, KV.formatted(8));
+    store.run(NAME, KV.formatted(9));
     assertEquals(shards, shards());
-    assertEquals("8/8", store.field(PROTOCOL, "{.status.pods}"));
+    assertEquals("9/9", store.field(PROTOCOL, "{.status.pods}"));
     store.requireAll(NAME);
 
     restoreBackup(temporary.resolve("store.backup"));
@@ -72,7 +72,7 @@ class ShardsE2E {
     String taken = plugin.run("backup", NAME, "-o", file.toString(), "--output", "json");
     String id = new ObjectMapper().readTree(taken).path("id").asText();
     store.kubectl("delete", PROTOCOL);
-    store.apply("copy", KV.formatted(8) + "\n  restore: {backup: " + id + "}");
+    store.apply("copy", KV.formatted(9) + "\n  restore: {backup: " + id + "}");
     store.await("ded/copy", "{.status.activePlan}");
     plugin.run("restore", "copy", file.toString());
     store.awaitReady("copy");

@@ -79,7 +79,11 @@ public final class OfflineRestore {
       }
     }
     targets.values().removeIf(target -> rows.omitted().contains(target.logical()));
-    for (TransferRoute route : TransferRoute.between(rows.nodes(), targets)) {
+    List<TransferRoute> routes =
+        conversion.addsReplicas()
+            ? TransferRoute.resizing(rows.nodes(), targets)
+            : TransferRoute.between(rows.nodes(), targets);
+    for (TransferRoute route : routes) {
       write(route, nodes);
     }
   }
@@ -89,7 +93,8 @@ public final class OfflineRestore {
     try {
       for (PhysicalNode node : placement.nodes()) {
         if (route.targets().containsKey(node.name())) {
-          RowAssignment assignment = new RowAssignment(placement, node, plan);
+          RowAssignment fixed = new RowAssignment(placement, node, plan);
+          RowAssignment assignment = conversion.addsReplicas() ? fixed.allowingResize() : fixed;
           logs.put(assignment, new InitialWal(nodes.resolve(node.name()), assignment.kept()));
         }
       }

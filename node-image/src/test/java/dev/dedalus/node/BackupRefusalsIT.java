@@ -204,8 +204,11 @@ class BackupRefusalsIT {
     assertEquals(Set.of("replica-1-0"), sources.take(file()).contents().omitted().keySet());
     Files.delete(file());
 
-    MemoryWal cutOff = earlier.logs().tailMap("replica-0-0").firstEntry().getValue();
-    String refusal = refusal(sources.serve("replica-0-0", cutOff.withReadiness(Optional::empty)));
+    for (String replica : List.of("replica-0-0", "replica-2-0")) {
+      MemoryWal cutOff = earlier.logs().tailMap(replica).firstEntry().getValue();
+      sources.serve(replica, cutOff.withReadiness(Optional::empty));
+    }
+    String refusal = refusal(sources);
     Matcher slots =
         Pattern.compile("only reached slot (\\d+), and the log is trimmed below slot (\\d+)$")
             .matcher(refusal);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.admin.backup.BackupManifest;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.plan.Conversion;
@@ -121,6 +122,34 @@ class OmittedNodesIT {
     nodes.stop(new PhysicalNode("acceptor", "acceptor", 0, 0));
     for (int partition = 0; partition < 3; partition++) {
       nodes.stop(replica(1, partition));
+      nodes.stop(replica(2, partition));
+    }
+    for (int key = 0; key < ITEMS; key++) {
+      String reply = call(router, next, "get", key);
+      assertTrue(reply.endsWith(", \"v" + key + "\")"), reply);
+    }
+  }
+
+  @Test
+  @Tag("slow-storage")
+  void aShardedStoreWithTwoReplicasGainsTheThirdInARestore() throws Exception {
+    String two =
+        ProgramLibrary.text("kv").orElseThrow().replace("replica[2 * f + 1]", "replica[f + 1]");
+    Plan plan = shardedStore(LibraryPlans.program("kv", two), 2, 2);
+    TestRouter router = start(plan, before);
+    Path file = before.resolve("store.backup");
+    for (int key = 0; key < ITEMS; key++) {
+      assertEquals("stored", call(router, plan, "put", key, Value.of("v" + key)).split("@", -1)[0]);
+    }
+    backUp(plan, file, new PhysicalNode("acceptor", "acceptor", 2, 0));
+
+    Plan next = shardedStore(4, 3);
+    restoreOverTheNetwork(file, next);
+    assertEquals(List.of("acceptor-2-0"), lostNodes(next));
+    router = start(next, after);
+    for (int partition = 0; partition < 3; partition++) {
+      nodes.stop(replica(0, partition));
+      nodes.stop(replica(1, partition));
     }
     for (int key = 0; key < ITEMS; key++) {
       String reply = call(router, next, "get", key);
@@ -129,7 +158,10 @@ class OmittedNodesIT {
   }
 
   private static Plan shardedStore(int shards, int partitions) {
-    CheckedProgram program = LibraryPlans.program("kv");
+    return shardedStore(LibraryPlans.program("kv"), shards, partitions);
+  }
+
+  private static Plan shardedStore(CheckedProgram program, int shards, int partitions) {
     List<Step> steps =
         List.of(Step.sharding(shards), Step.shardPartitioning("replica", partitions));
     return ((PlanResult.Planned)
@@ -203,9 +235,10 @@ class OmittedNodesIT {
             }));
         Thread.ofPlatform().daemon().start(waiting.getLast());
       }
+      Conversion conversion = backup.archive().conversionTo(plan.program(), List.of());
       assertEquals(
           waiting.size(),
-          new RestoreCoordinator(id, Backup.hosts(plan.placement()), endpoints, Conversion.NONE)
+          new RestoreCoordinator(id, Backup.hosts(plan.placement()), endpoints, conversion)
               .run(backup, new Unrecorded()));
       for (FutureTask<?> node : waiting) {
         var _ = node.get();

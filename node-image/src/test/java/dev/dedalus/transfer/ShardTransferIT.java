@@ -116,6 +116,7 @@ class ShardTransferIT {
             Set.of(),
             new TreeMap<>(),
             Optional.empty(),
+            false,
             List.of(new Conversion.Deadline("replica.data", "value", -1)));
     try (PreCopyTransfer transfer =
         new PreCopyTransfer(

@@ -76,17 +76,18 @@ class MigrationIT {
   @Tag("slow-operator")
   void addedLogicalNodesStartBeforeTheOthers() {
     String kv = "program: {library: kv}\nparameters: {f: %d}\ngoals: {maxPods: %d}\n";
-    fixture.apply("grown", kv.formatted(1, 8));
+    fixture.apply("grown", kv.formatted(1, 9));
     String before = fixture.makeReady("grown").getStatus().activePlan();
     restart(new FailingStateTransfer(fixture, "grown", FailingStateTransfer.Stage.STARTED, 1));
 
-    fixture.apply("grown", kv.formatted(2, 12));
+    fixture.apply("grown", kv.formatted(2, 14));
     fixture.await("grown", protocol -> waitsFor(protocol, " to start; plan " + before));
-    assertEquals(8 + 4, fixture.pods("grown"), "a proposer, two acceptors and a replica are new");
+    assertEquals(
+        9 + 5, fixture.pods("grown"), "a proposer, two acceptors and two replicas are new");
 
     ProtocolResource after = fixture.makeReady("grown");
     assertNotEquals(before, after.getStatus().activePlan());
-    assertEquals("12/12", after.getStatus().pods());
+    assertEquals("14/14", after.getStatus().pods());
   }
 
   /** A rollback restores the Service first, and the operator may stop right after that write. */

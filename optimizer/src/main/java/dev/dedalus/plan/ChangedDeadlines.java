@@ -85,7 +85,12 @@ public final class ChangedDeadlines {
       }
     }
     changed.removeIf(deadline -> accepted.contains(deadline.name()));
-    return new Conversion(conversion.discard(), conversion.tables(), conversion.cloned(), changed);
+    return new Conversion(
+        conversion.discard(),
+        conversion.tables(),
+        conversion.cloned(),
+        conversion.addsReplicas(),
+        changed);
   }
 
   /** A timer is no earlier form of an expiry, because its rules may have kept the row. */

@@ -16,12 +16,15 @@ import java.util.TreeMap;
  * @param tables the relations that get another name or other columns, by their old qualified name
  * @param cloned the component whose number of logical nodes changes, and all of whose new nodes
  *     start from the rows of its first old node (docs/internals/migration.md#changing-f)
+ * @param addsReplicas whether a Paxos group gets more replicas, which start empty. Only the sender
+ *     of the rows knows this.
  * @param deadlines those that must not be due in any row; see {@link ChangedDeadlines}
  */
 public record Conversion(
     Set<String> discard,
     SortedMap<String, Table> tables,
     Optional<String> cloned,
+    boolean addsReplicas,
     List<Deadline> deadlines) {
   /** The conversion that changes nothing. */
   public static final Conversion NONE = new Conversion(Set.of(), new TreeMap<>(), Optional.empty());
@@ -63,9 +66,9 @@ public record Conversion(
     }
   }
 
-  /** Creates a conversion that checks no deadline. */
+  /** Creates a conversion that adds no empty replica and checks no deadline. */
   public Conversion(Set<String> discard, SortedMap<String, Table> tables, Optional<String> cloned) {
-    this(discard, tables, cloned, List.of());
+    this(discard, tables, cloned, false, List.of());
   }
 
   public Conversion {

@@ -47,6 +47,7 @@ public record PaxosResize(PaxosSchema paxos, boolean shrinks) {
           "early",
           "follows_on",
           "heard",
+          "holder",
           "learner",
           "member",
           "replaying",
@@ -61,6 +62,17 @@ public record PaxosResize(PaxosSchema paxos, boolean shrinks) {
         paxos, COMPONENTS.stream().anyMatch(name -> count(after, name) < count(before, name)));
   }
 
+  /**
+   * Whether all other components keep their numbers. No quorum changes then, so stored data can get
+   * the replicas too, together with any other change of the program.
+   */
+  static boolean onlyAddsReplicas(DurableSchema before, DurableSchema after) {
+    return count(after, REPLICA) > count(before, REPLICA)
+        && before.instances().keySet().stream()
+            .filter(name -> !name.equals(REPLICA) && after.instances().containsKey(name))
+            .allMatch(name -> count(before, name) == count(after, name));
+  }
+
   /** Whether a logical node of this component passes its rows on, provided that it remains. */
   public boolean retainsRowsOf(String component) {
     return !shrinks || !component.equals(ACCEPTOR);
@@ -68,13 +80,17 @@ public record PaxosResize(PaxosSchema paxos, boolean shrinks) {
 
   /** Returns why the safety argument does not cover this change, or empty if it does. */
   Optional<String> obstacle(DurableSchema before, DurableSchema after) {
-    return libraryObstacle(before)
+    if (onlyAddsReplicas(before, after)) {
+      return missingTables(after);
+    }
+    return missingTables(before)
+        .or(() -> otherState(before))
         .or(() -> otherChange(before, after))
         .or(() -> ownAddresses(before))
         .or(() -> countObstacle(before, after));
   }
 
-  private Optional<String> libraryObstacle(DurableSchema schema) {
+  private Optional<String> missingTables(DurableSchema schema) {
     Set<String> durable = schema.relations().keySet();
     if (!durable.containsAll(names(ACCEPTOR, ACCEPTOR_STATE))
         || !durable.containsAll(names(REPLICA, REPLICA_STATE))) {
@@ -82,7 +98,11 @@ public record PaxosResize(PaxosSchema paxos, boolean shrinks) {
           "that needs lib/paxos/machine.ded of library revision 3 or later, with all of its tables"
               + " durable; adopt the revision in an earlier migration");
     }
-    return durable.stream()
+    return Optional.empty();
+  }
+
+  private Optional<String> otherState(DurableSchema schema) {
+    return schema.relations().keySet().stream()
         .filter(name -> isOf(PROPOSER, name) || isOf(ACCEPTOR, name))
         .filter(name -> !names(ACCEPTOR, ACCEPTOR_STATE).contains(name))
         .findFirst()

@@ -65,6 +65,7 @@ public record SchemaChange(
         .forEach(consensus::add);
     Optional<PaxosResize> resize = Optional.empty();
     Optional<String> cloned = Optional.empty();
+    boolean addsReplicas = false;
     List<String> changedCounts = changedCounts(before, after);
     // In general, a quorum of the new nodes could miss a value that a quorum of the old has chosen.
     if (!changedCounts.isEmpty()) {
@@ -79,11 +80,14 @@ public record SchemaChange(
         obstacles.addFirst(String.join("; ", changedCounts) + cause.map(": "::concat).orElse(""));
       } else if (log.isPresent()) {
         cloned = log.map(LogResize::component);
+      } else if (PaxosResize.onlyAddsReplicas(before, after)) {
+        addsReplicas = true;
       } else {
         resize = paxos;
       }
     }
-    Conversion conversion = new Conversion(lost, relations.tables(), cloned);
+    Conversion conversion =
+        new Conversion(lost, relations.tables(), cloned, addsReplicas, List.of());
     return new SchemaChange(
         obstacles,
         relations.losses(),

@@ -211,7 +211,7 @@ class MeterTest {
     List<NodeWork> proposers = instances(measured, "proposer");
     // The one that does not lead hands on what it gets.
     assertEquals(0.5, proposers.stream().mapToDouble(NodeWork::sent).min().orElse(0), 0.1);
-    assertEquals(1 + 2, measured.router().received(), 0.2);
+    assertEquals(1 + 3, measured.router().received(), 0.2);
   }
 
   @Test

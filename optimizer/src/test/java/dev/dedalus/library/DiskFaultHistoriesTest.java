@@ -1,7 +1,6 @@
 package dev.dedalus.library;
 
 import static dev.dedalus.faults.FaultyCluster.process;
-import static dev.dedalus.library.PaxosCluster.acceptor;
 import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +13,7 @@ import dev.dedalus.history.TestSeeds;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Histories of {@code kv}, {@code lock} and {@code log} whose states exceed every limit of {@code
- * machine.ded}, while up to f replicas and f acceptors are absent and return with their disk, an
- * empty disk or an older copy. An acceptor that is rolled back is fenced, so it returns empty.
+ * machine.ded}. Any replicas lag, and then up to f replicas and f acceptors are absent and return
+ * with their disk, an empty disk or an older copy. An acceptor that is rolled back is fenced, so it
+ * returns empty.
  */
 class DiskFaultHistoriesTest {
   private static final TestSeeds SEEDS = TestSeeds.of("disks", 0, 12).withQuickCount(1);
@@ -114,38 +115,34 @@ class DiskFaultHistoriesTest {
     }
 
     private void outage() {
-      for (int i = 0; i <= f; i++) {
+      for (int i = 0; i <= 2 * f; i++) {
         copies.put(i, network.state(process(replica(i))).facts());
       }
       group.rounds(1 + random.nextInt(2), this::load);
-      int survivor = random.nextInt(f + 1);
-      awaitCurrent(survivor);
+      List<NodeValue> slow = lag();
       affected.clear();
-      int firstAcceptor = random.nextInt(2 * f + 1);
-      for (int i = 1 + random.nextInt(f); i > 0; i--) {
-        affected.add(replica((survivor + i) % (f + 1)));
-        affected.add(acceptor((firstAcceptor + i) % (2 * f + 1)));
-      }
+      affected.addAll(any("replica", 1 + random.nextInt(f)));
+      affected.addAll(any("acceptor", 1 + random.nextInt(f)));
       affected.forEach(network::crash);
-      group.rounds(1 + random.nextInt(7), this::load);
+      slow.forEach(node -> group.isolate(node, false));
+      group.rounds(random.nextInt(8), this::load);
       affected.forEach(this::bringBack);
       group.rounds(4, this::loadAndFaults);
       group.awaitReady();
     }
 
-    /** Simulated timeouts fire at once, so a running replica may have been abandoned. */
-    private void awaitCurrent(int survivor) {
-      group.await(
-          () -> {
-            boolean current = group.network().isReady(replica(survivor));
-            for (int i = 0; i <= f; i++) {
-              current &=
-                  group.number(replica(survivor), "paxos::at")
-                      >= group.number(replica(i), "paxos::trimmed");
-            }
-            return current;
-          },
-          "the survivor is current");
+    /** Any replicas are cut off, and stay ready while the others run far ahead. */
+    private List<NodeValue> lag() {
+      List<NodeValue> slow = any("replica", random.nextInt(2 * f + 1));
+      slow.forEach(node -> group.isolate(node, true));
+      group.rounds(random.nextInt(8), this::load);
+      return slow;
+    }
+
+    private List<NodeValue> any(String component, int count) {
+      List<NodeValue> nodes = new ArrayList<>(group.nodes(component));
+      Collections.shuffle(nodes, random);
+      return nodes.subList(0, count);
     }
 
     private void bringBack(NodeValue node) {

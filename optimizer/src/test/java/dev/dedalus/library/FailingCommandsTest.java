@@ -137,9 +137,9 @@ class FailingCommandsTest {
     store.client(SENDER).submit(1, "put", "poison", "v");
     store.await(
         () ->
-            !store.rows(replica(0), "paxos::refused").isEmpty()
-                && !store.rows(replica(1), "paxos::refused").isEmpty(),
-        "both replicas refuse");
+            store.nodes("replica").stream()
+                .noneMatch(one -> store.rows(one, "paxos::refused").isEmpty()),
+        "all replicas refuse");
     store.replaceDisk(replica(1));
     store.failSteps("replica", (_, _) -> false);
 
@@ -156,6 +156,7 @@ class FailingCommandsTest {
     store.replaceDisk(replica(1));
     store.awaitReady();
     store.network().crash(replica(0));
+    store.network().crash(replica(2));
 
     assertTrue(store.client(2).call(1, "delete", "a").startsWith(REUSED));
     assertEquals("stored(1)", store.client(2).call(1, "put", "a", "x"));
@@ -168,6 +169,7 @@ class FailingCommandsTest {
     PaxosCluster store = store(1, 0);
     store.client(2).call(1, "put", "a", "x");
     store.network().crash(replica(1));
+    store.network().crash(replica(2));
     store
         .network()
         .rollBack(
@@ -182,7 +184,7 @@ class FailingCommandsTest {
 
   private static PaxosCluster executedOnlyByReplicaZero(int f, long seed) {
     PaxosCluster store = store(f, seed);
-    for (int i = 1; i <= f; i++) {
+    for (int i = 1; i <= 2 * f; i++) {
       store.network().freeze(replica(i), true);
     }
     assertEquals("stored(1)", poison(store));
@@ -192,7 +194,7 @@ class FailingCommandsTest {
   /** Resumes the frozen replicas. From now on, the command fails wherever it is executed. */
   private static void thaw(PaxosCluster store, int f) {
     store.failSteps("replica", (_, send) -> isPoison(send));
-    for (int i = 1; i <= f; i++) {
+    for (int i = 1; i <= 2 * f; i++) {
       store.network().freeze(replica(i), false);
     }
   }

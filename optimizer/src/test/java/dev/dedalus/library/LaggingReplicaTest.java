@@ -17,6 +17,7 @@ class LaggingReplicaTest {
     long ahead = group.number(replica(0), "paxos::at");
     Value ballot = group.ballot();
     group.network().crash(replica(0));
+    group.network().crash(replica(2));
 
     group.isolate(replica(1), false);
     group.rounds(2);

@@ -6,7 +6,12 @@ import dev.dedalus.testing.Tested;
 public enum LibrarySources {
   LATEST,
   /** Only {@code kv}, whose first election can hang. */
-  REVISION_3;
+  REVISION_3,
+  /**
+   * Only {@code kv}, which can lose writes with one disk, and {@code lock}, whose leases can end
+   * early.
+   */
+  REVISION_6;
 
   /** Returns the text of a program. */
   public String text(String program) {
@@ -18,6 +23,7 @@ public enum LibrarySources {
     return switch (this) {
       case LATEST -> ProgramLibrary.file(path).orElseThrow();
       case REVISION_3 -> Tested.resource("/dev/dedalus/library/revision-3/" + path);
+      case REVISION_6 -> Tested.resource("/dev/dedalus/library/revision-6/" + path);
     };
   }
 }

@@ -72,6 +72,14 @@ public final class LibraryVariant {
     return check(revision.text(library), parameters, Map.of(MACHINE, SMALL_LIMITS), revision);
   }
 
+  /** Any program on the files of any revision, which also hardly wait for a slow replica. */
+  public static Placement impatient(String text, LibrarySources revision) {
+    Map<String, String> changes = new TreeMap<>(SMALL_LIMITS);
+    changes.put("timer still(r, p) 2s", "timer still(r, p) 10ms");
+    changes.put("timer overdue(r) 2s", "timer overdue(r) 10ms");
+    return check(text, Map.of(), Map.of(MACHINE, changes), revision);
+  }
+
   /** Any program, with these parameters. */
   public static Placement small(String text, Map<String, Integer> parameters) {
     return check(text, parameters, MACHINE, SMALL_LIMITS);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** The lock service in simulated networks, as written and with votes counted elsewhere. */
 @Order(7)
 class LockServiceTest {
-  private static final TestSeeds SEEDS = TestSeeds.of("library", 0, 25).withQuickCount(4);
+  private static final TestSeeds SEEDS = TestSeeds.of("library", 0, 25).withQuickCount(6);
   private static final int HOUR = 3600;
   private static final Pattern ACQUIRED = Pattern.compile("acquired\\(\\d+, (\\d+)\\)");
 

@@ -49,7 +49,7 @@ class LogFreeReadsTest {
 
   @Test
   void aReadWhoseReplicaIsDownIsAnsweredWithoutARetry() {
-    for (int down = 0; down < 2; down++) {
+    for (int down = 0; down < 3; down++) {
       PaxosCluster store = storeWithOldValue(KV, down);
       store.network().crash(replica(down));
 
@@ -81,7 +81,7 @@ class LogFreeReadsTest {
           PaxosCluster store = storeWithOldValue(placement, seed);
           int old = store.leads(0) ? 0 : 1;
           List<NodeValue> majority =
-              List.of(proposer(1 - old), acceptor(1), acceptor(2), replica(1));
+              List.of(proposer(1 - old), acceptor(1), acceptor(2), replica(1), replica(2));
           for (NodeValue node : List.of(proposer(old), acceptor(0), replica(0))) {
             store.cut(node, majority, true);
           }
@@ -103,13 +103,13 @@ class LogFreeReadsTest {
         isStaleAtALaggingReplica(mutant("replica", "at(m), m >= s, caught_up()", "caught_up()")));
   }
 
-  /** Replica 0 misses a write, and cannot fetch it from its peer. */
+  /** Replica 0 misses a write, and cannot fetch it from its peers. */
   private static boolean isStaleAtALaggingReplica(Placement placement) {
     return LongStream.range(0, SEEDS)
         .anyMatch(seed -> {
           PaxosCluster store = storeWithOldValue(placement, seed);
           NodeValue leader = proposer(store.leads(0) ? 0 : 1);
-          store.cut(replica(0), List.of(replica(1)), true);
+          store.cut(replica(0), List.of(replica(1), replica(2)), true);
           store.network().lose(leader, replica(0));
           assertEquals("stored(2)", store.client(1).call(2, "put", "k", "new"));
           store.network().heal(leader, replica(0));

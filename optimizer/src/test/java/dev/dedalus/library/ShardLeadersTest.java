@@ -119,7 +119,7 @@ class ShardLeadersTest {
   @Tag("slow-simulation")
   void aProposerThatCouldNotServeLeavesTheLeaderAlone() {
     for (List<NodeValue> peers :
-        List.of(List.of(acceptor(0), acceptor(1)), List.of(replica(0), replica(1)))) {
+        List.of(List.of(acceptor(0), acceptor(1)), List.of(replica(0), replica(1), replica(2)))) {
       PaxosCluster group = afterFailover(KV, 0);
       group.cut(PREFERRED, peers, true);
       assertUndisturbed(group, 2 * PROBATION);

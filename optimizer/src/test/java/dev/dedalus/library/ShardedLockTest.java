@@ -72,6 +72,7 @@ class ShardedLockTest {
     group.replaceDisk(replica(0));
     group.awaitReady();
     group.network().crash(replica(1));
+    group.network().crash(replica(2));
 
     assertTrue(call(group, "acquire", OWN, 1).startsWith("busy"));
     group.await(() -> seconds(group) > start + 20, "the lease ends");
@@ -87,7 +88,7 @@ class ShardedLockTest {
   void theSecondsOfADeposedLeaderDoNotShortenLeases() {
     PaxosCluster shard = new PaxosCluster(LOCKS, CHILD, 0);
     List<NodeValue> majority =
-        List.of(proposer(0), acceptor(1), acceptor(2), replica(0), replica(1));
+        List.of(proposer(0), acceptor(1), acceptor(2), replica(0), replica(1), replica(2));
     shard.cut(proposer(1), majority, true);
     shard.cut(acceptor(0), majority, true);
     for (int client = 2; client < 90; client++) {

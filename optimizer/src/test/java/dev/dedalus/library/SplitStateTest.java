@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.value.Value;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -46,6 +47,7 @@ class SplitStateTest {
     group.split(CHILD);
     group.awaitReady();
     group.network().crash(replica(0));
+    group.network().crash(replica(2));
 
     for (String key : own) {
       String expected = key.equals(own.getFirst()) ? "absent(%d)" : "found(%d, \"%s\")";
@@ -114,7 +116,7 @@ class SplitStateTest {
   @Test
   void aCommandIsNotRefusedBecauseAnotherShardFails() {
     PaxosCluster shard = new PaxosCluster(LibraryVariant.asWritten("kv"), new Shard(7, 8), 0);
-    int[] roundsSinceFailure = new int[2];
+    int[] roundsSinceFailure = new int[3];
     shard.failSteps(
         "replica",
         (replica, send) -> {
@@ -129,11 +131,10 @@ class SplitStateTest {
 
     for (int round = 0; round < 40 && shard.replies().isEmpty(); round++) {
       shard.rounds(1);
-      roundsSinceFailure[0]++;
-      roundsSinceFailure[1]++;
+      Arrays.setAll(roundsSinceFailure, replica -> roundsSinceFailure[replica] + 1);
     }
 
-    assertTrue(shard.failedSteps() >= 6);
+    assertTrue(shard.failedSteps() >= 9);
     assertEquals("stored", shard.replies().getFirst().relation());
   }
 
@@ -141,8 +142,7 @@ class SplitStateTest {
   @Test
   void eachChildDecidesAloneWhetherToSkipACommand() {
     PaxosCluster group = new PaxosCluster(LibraryVariant.asWritten("kv"), 0);
-    group.network().freeze(replica(0), true);
-    group.network().freeze(replica(1), true);
+    group.nodes("replica").forEach(replica -> group.network().freeze(replica, true));
     group.client(1).submit(1, "put", "k", "v");
     group.rounds(1);
 

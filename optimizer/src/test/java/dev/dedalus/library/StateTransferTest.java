@@ -50,7 +50,7 @@ class StateTransferTest {
             assertFalse(
                 store.rows(replica(1), "data").size() < 2 && store.network().isReady(replica(1))));
     store.awaitReady();
-    store.network().crash(replica(0));
+    stopOthers(store);
     assertTrue(call(store, "get", "deleted").startsWith("absent"));
     assertTrue(call(store, "get", "kept").startsWith("found"));
   }
@@ -142,12 +142,13 @@ class StateTransferTest {
 
   @Test
   @Tag("slow-simulation")
-  void theServiceStopsIfTheOnlyCurrentCopyIsLost() {
+  void theServiceStopsIfBothCurrentCopiesAreLost() {
     PaxosCluster store = new PaxosCluster(LibraryVariant.small("kv", 1), 0);
     put(store, "key", 1);
     store.network().crash(replica(1));
     put(store, "key", 14);
     store.replaceDisk(replica(0));
+    store.replaceDisk(replica(2));
     store.network().start(replica(1));
 
     assertEquals(Optional.empty(), store.client(1).attempt(25, 100, "get", "key"));
@@ -193,6 +194,7 @@ class StateTransferTest {
         new Fact(
             "data", Row.of(RetryingClient.values("recent", 999_999_999, "v", Value.of(true)))));
     store.network().rollBack(process(replica(0)), state);
+    store.network().crash(replica(2));
     store.network().wipe(replica(1));
     store.network().start(replica(0));
     store.network().start(replica(1));
@@ -237,13 +239,19 @@ class StateTransferTest {
     service.awaitReady();
   }
 
-  /** Starts replica 1, and stops replica 0 once the other is ready. */
+  /** Starts replica 1, and stops the others once it is ready. */
   private static void takeOver(PaxosCluster service) {
     service.network().start(replica(1));
     assertFalse(service.network().isReady(replica(1)));
     service.awaitReady();
     assertTrue(service.sent("paxos::fetch").size() > 0);
+    stopOthers(service);
+  }
+
+  /** Replica 1 then answers alone, until its log reaches the bound. */
+  private static void stopOthers(PaxosCluster service) {
     service.network().crash(replica(0));
+    service.network().crash(replica(2));
   }
 
   private static int retained(PaxosCluster service, String component, String relation) {

@@ -1,6 +1,7 @@
 package dev.dedalus.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.library.LibraryRevision;
@@ -82,8 +83,28 @@ class PaxosResizeTest {
   void otherChangesNeedAMigrationOfTheirOwn() {
     String withTable = KV.replace("// State transfer.", "table one(n: int); one(1) :- self(_).");
     assertRefused("use two migrations", change(KV, 1, withTable, 2));
-    String moreReplicas = KV.replace("component replica[f + 1]", "component replica[5 - f]");
+    String moreReplicas = KV.replace("component replica[2 * f + 1]", "component replica[5 - f]");
     assertRefused("cannot both add replicas", change(moreReplicas, 2, moreReplicas, 1));
+  }
+
+  @Test
+  void storedDataWithFewerReplicasGainsEmptyOnesTogetherWithOtherChanges() {
+    String first = ProgramLibrary.text("kv", LibraryRevision.FIRST).orElseThrow();
+    SchemaChange change =
+        SchemaChange.between(
+            schema(first, 2, LibraryRevision.FIRST), schema(KV, 2, LibraryRevision.LATEST));
+
+    assertEquals(Optional.empty(), change.refusal(List.of()));
+    assertTrue(change.conversion().addsReplicas());
+    assertEquals(Optional.empty(), change.resize(), "the change needs no running nodes");
+    assertFalse(change(KV, 1, KV, 2).conversion().addsReplicas());
+  }
+
+  @Test
+  void replicasThatCannotRecoverAreNotAdded() {
+    String fewer = KV.replace("replica[2 * f + 1]", "replica[f + 1]");
+    String forgetful = KV.replace("ready paxos::caught_up", "keeps data");
+    assertRefused("with all of its tables durable", change(fewer, 1, forgetful, 1));
   }
 
   @Test

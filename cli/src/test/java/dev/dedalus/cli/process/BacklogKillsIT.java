@@ -23,7 +23,13 @@ class BacklogKillsIT {
   private static final int ROUNDS = 3;
   private static final int BACKLOG = 1_000;
   private static final List<String> DURABLE =
-      List.of("replica-0-0", "replica-1-0", "acceptor-0-0", "acceptor-1-0", "acceptor-2-0");
+      List.of(
+          "replica-0-0",
+          "replica-1-0",
+          "replica-2-0",
+          "acceptor-0-0",
+          "acceptor-1-0",
+          "acceptor-2-0");
 
   @Test
   void noAcknowledgedWriteIsLost(@TempDir Path temporary, @TempDir Path data) throws Exception {

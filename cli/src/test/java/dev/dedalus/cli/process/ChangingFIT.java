@@ -51,7 +51,7 @@ class ChangingFIT {
         apply(running, clients, 2);
         failTwoAcceptors(running, clients);
 
-        // Only the replica that the next migration removes has these commands.
+        // Two replicas that the next migration retains lack these commands.
         List<String> remaining = List.of("replica-0-0", "replica-1-0");
         running.signal("STOP", remaining);
         clients.awaitAnswers(BEYOND_RETENTION);
@@ -119,7 +119,7 @@ class ChangingFIT {
     String text =
         Files.readString(StoreSteps.sample())
             .replace("{f: 1}", "{f: " + f + ", retention: 1}")
-            .replaceFirst("maxPods: \\d+", "maxPods: " + (4 * f + 4));
+            .replaceFirst("maxPods: \\d+", "maxPods: " + (5 * f + 4));
     return Files.writeString(work.resolve("kv-" + f + ".yaml"), text).toString();
   }
 }

@@ -29,7 +29,7 @@ class KeyValueIT {
   @TempDir private Path temporary = Path.of("");
 
   @ParameterizedTest
-  @ValueSource(ints = {8, 12})
+  @ValueSource(ints = {9, 13})
   void nothingAcknowledgedIsLostWhenALeaderAnAcceptorOrAReplicaDies(int pods, @TempDir Path folder)
       throws Exception {
     String steps = StoreSteps.write(folder, pods).toString();
@@ -76,6 +76,7 @@ class KeyValueIT {
       assertEquals("found second", get(client));
       CliProcess.signal("CONT", away);
       running.kill("replica-1-0");
+      running.kill("replica-2-0");
       assertEquals("found second", get(client));
     }
   }

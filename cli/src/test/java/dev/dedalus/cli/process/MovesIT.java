@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A store gets other plans while clients ask: every request is answered, and one machine could have
- * answered so. {@code -Dmoves.pods=8,24,8} says how many pods it has, one after the other.
+ * answered so. {@code -Dmoves.pods=9,25,9} says how many pods it has, one after the other.
  */
 @Tag("slow-kills")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class MovesIT {
   private static final List<String> PODS =
-      List.of(System.getProperty("moves.pods", "8,12").split(","));
+      List.of(System.getProperty("moves.pods", "9,13").split(","));
   private static final int ANSWERS = 200;
   private static final Duration ANSWERS_WAIT_MAX = Duration.ofMinutes(5);
 

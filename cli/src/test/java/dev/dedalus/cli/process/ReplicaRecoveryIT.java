@@ -133,6 +133,35 @@ class ReplicaRecoveryIT {
     }
   }
 
+  /** The paused replica is abandoned, so neither it nor any log has the marker. */
+  @Test
+  void anAcknowledgedWriteSurvivesALostDiskAfterAnotherReplicaHasLagged() throws Exception {
+    Value filler = Value.of("x".repeat(100_000));
+    try (Running running = start("crds/samples/kv.yaml");
+        DedalusClient client = DedalusClient.connect(running.router(), PATIENT)) {
+      List<String> lagging = List.of("replica-0-0");
+      running.signal("STOP", lagging);
+      client.send("put", Value.of("marker"), Value.of("acknowledged")).get();
+      // Execution passes twice the retention only once the log is trimmed past the marker.
+      for (int i = 0; i < 300; i++) {
+        client.send("put", Value.of("filler"), filler).get();
+      }
+
+      signal(running, "STOP");
+      Files.move(data.resolve("nodes").resolve(SECOND), data.resolve("lost"));
+      running.kill(SECOND);
+      running.signal("KILL", lagging);
+
+      Value expected = Value.of("acknowledged");
+      assertEquals(expected, client.send("get", Value.of("marker")).get().value("value"));
+      running.command().await(() -> isReady(running), SECOND + " is ready");
+      alone(
+          running,
+          () ->
+              assertEquals(expected, client.send("get", Value.of("marker")).get().value("value")));
+    }
+  }
+
   @Test
   void theSenderOfACommandThatFailsGetsAnErrorAndOthersContinue(@TempDir Path sources)
       throws Exception {
@@ -207,14 +236,14 @@ class ReplicaRecoveryIT {
     void run() throws Exception;
   }
 
-  /** Runs checks while the first replica is paused, so that only the second one answers. */
+  /** Runs checks while the other replicas are paused, so that only the second one answers. */
   private static void alone(Running running, Checks checks) throws Exception {
-    long first = running.member("replica-0-0").path("process").asLong();
-    CliProcess.signal("STOP", first);
+    List<String> others = List.of("replica-0-0", "replica-2-0");
+    running.signal("STOP", others);
     try {
       checks.run();
     } finally {
-      CliProcess.signal("CONT", first);
+      running.signal("CONT", others);
     }
   }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * each migration and from a restored backup. A second set of clients records a history, which must
  * be linearizable.
  *
- * <p>The properties are {@code -Dgrowth.keys=1000000}, {@code -Dgrowth.pods=8,24,48,8} and {@code
+ * <p>The properties are {@code -Dgrowth.keys=1000000}, {@code -Dgrowth.pods=9,24,48,9} and {@code
  * -Dgrowth.outstanding=60}. With {@code -Dgrowth.released=FILE}, that {@code dedalus} launcher of
  * commit c7210f8 writes the keys. Otherwise this build writes them, into a data directory of that
  * commit and with its plan.
@@ -46,7 +46,7 @@ class ShardGrowthIT {
   private static final int OUTSTANDING = Integer.getInteger("growth.outstanding", 60);
   private static final String RELEASED = System.getProperty("growth.released", "");
   private static final List<Integer> PODS =
-      Arrays.stream(System.getProperty("growth.pods", "8,16,8").split(",", -1))
+      Arrays.stream(System.getProperty("growth.pods", "9,16,9").split(",", -1))
           .map(Integer::valueOf)
           .toList();
 

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
  * votes are counted by nodes of their own.
  */
 final class StoreSteps {
-  /** As written: 2 proposers, 3 acceptors, 2 replicas, a router. */
-  private static final int WRITTEN = 8;
+  /** As written: 2 proposers, 3 acceptors, 3 replicas, a router. */
+  private static final int WRITTEN = 9;
 
   private static final int PROPOSERS = 2;
 
@@ -30,8 +30,8 @@ final class StoreSteps {
 
   /** Writes a file with steps. */
   static Path write(Path folder, int pods) throws Exception {
-    if (pods < WRITTEN || pods % PROPOSERS != 0) {
-      throw new IllegalArgumentException("kv has an even number of pods, from 8, not " + pods);
+    if (pods < WRITTEN || (pods - WRITTEN) % PROPOSERS != 0) {
+      throw new IllegalArgumentException("kv has an odd number of pods, from 9, not " + pods);
     }
     return Files.writeString(folder.resolve("steps-" + pods), steps(pods));
   }

@@ -25,7 +25,14 @@ class TlsBenchmark {
   private static final double RATIO_MAX = 1.15;
   private static final String OPTIONS = System.getProperty("bench", "--warmup 180 --seconds 60");
   private static final String[] NODES = {
-    "proposer-0", "proposer-1", "acceptor-0", "acceptor-1", "acceptor-2", "replica-0", "replica-1"
+    "proposer-0",
+    "proposer-1",
+    "acceptor-0",
+    "acceptor-1",
+    "acceptor-2",
+    "replica-0",
+    "replica-1",
+    "replica-2"
   };
 
   @TempDir Path temporary;

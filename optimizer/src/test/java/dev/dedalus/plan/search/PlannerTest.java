@@ -222,6 +222,13 @@ class PlannerTest {
     assertEquals(List.of(), result.best().steps());
   }
 
+  /** Eight pods were enough for the f + 1 replicas of earlier library revisions. */
+  @Test
+  void tooFewPodsForAllReplicasOfPaxos() {
+    assertEquals(
+        "set maxPods to 9 or more", unreachable(Programs.library("kv"), Aims.pods(8)).help());
+  }
+
   @Test
   void tooFewPodsForAThroughput() {
     Goals goals = Aims.withPods(Aims.throughput(900_000), 8);

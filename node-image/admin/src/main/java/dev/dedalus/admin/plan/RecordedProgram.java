@@ -68,7 +68,15 @@ public record RecordedProgram(String planText) {
       }
     }
     return ChangedDeadlines.since(recorded)
-        .addTo(new Conversion(Set.of(), conversion.tables(), conversion.cloned()), next, accepted);
+        .addTo(
+            new Conversion(
+                Set.of(),
+                conversion.tables(),
+                conversion.cloned(),
+                conversion.addsReplicas(),
+                List.of()),
+            next,
+            accepted);
   }
 
   private List<String> localWatermarks() throws IOException {

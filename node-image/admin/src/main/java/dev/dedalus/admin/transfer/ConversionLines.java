@@ -103,6 +103,6 @@ public final class ConversionLines {
 
   /** Returns the conversion that the lines so far describe. */
   public Conversion conversion() {
-    return new Conversion(discard, tables, cloned, deadlines);
+    return new Conversion(discard, tables, cloned, false, deadlines);
   }
 }

@@ -6,7 +6,6 @@ import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
 import java.net.SocketException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +143,9 @@ public final class RestoreCoordinator {
     }
     SortedMap<String, ShardHost> receivers = new TreeMap<>(nodes);
     receivers.values().removeIf(node -> copies.omitted().contains(node.logical()));
-    return TransferRoute.between(copies.nodes(), receivers);
+    return conversion.addsReplicas()
+        ? TransferRoute.resizing(copies.nodes(), receivers)
+        : TransferRoute.between(copies.nodes(), receivers);
   }
 
   /**
@@ -153,14 +154,7 @@ public final class RestoreCoordinator {
    * @throws IOException if another logical node lacks the source of a shard
    */
   List<TransferRoute> resizedRoutes(SortedMap<String, ShardHost> sources) throws IOException {
-    List<NodeValue> copied = sources.values().stream().map(ShardHost::logical).toList();
-    SortedMap<String, ShardHost> receivers = new TreeMap<>();
-    SortedMap<String, ShardHost> empty = new TreeMap<>();
-    nodes.forEach(
-        (name, node) -> (copied.contains(node.logical()) ? receivers : empty).put(name, node));
-    List<TransferRoute> routes = new ArrayList<>(TransferRoute.between(sources, receivers));
-    routes.addAll(TransferRoute.between(new TreeMap<>(), empty));
-    return routes;
+    return TransferRoute.resizing(sources, nodes);
   }
 
   /** Returns the logical node of each target node. */
@@ -183,7 +177,9 @@ public final class RestoreCoordinator {
   /** Returns the target nodes of a route, which are not connected yet. */
   RestoreTargets targets(TransferRoute route, boolean resizes) {
     return new RestoreTargets(
-        route, name -> resizes ? open(name).allowResize() : open(name), context);
+        route,
+        name -> resizes || conversion.addsReplicas() ? open(name).allowResize() : open(name),
+        context);
   }
 
   /** Blocks until all nodes are reachable, and fails if one is already running. */

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The physical nodes of one logical node before and after a transfer, each in the order of their
@@ -53,6 +54,24 @@ public record TransferRoute(
       }
       routes.add(route);
     }
+    return routes;
+  }
+
+  /**
+   * Returns the routes to more logical nodes, of which those without a source start empty.
+   *
+   * @throws IOException if another logical node lacks the source of a shard
+   */
+  public static List<TransferRoute> resizing(
+      SortedMap<String, ShardHost> sources, SortedMap<String, ShardHost> targets)
+      throws IOException {
+    List<NodeValue> copied = sources.values().stream().map(ShardHost::logical).toList();
+    SortedMap<String, ShardHost> receivers = new TreeMap<>();
+    SortedMap<String, ShardHost> empty = new TreeMap<>();
+    targets.forEach(
+        (name, node) -> (copied.contains(node.logical()) ? receivers : empty).put(name, node));
+    List<TransferRoute> routes = new ArrayList<>(between(sources, receivers));
+    routes.addAll(between(new TreeMap<>(), empty));
     return routes;
   }
 
