@@ -135,7 +135,7 @@ final class SearchOptions {
     }
     if (loseDisks && program.components().stream().noneMatch(Explorer::canLoseDisk)) {
       throw CommandException.usage(
-          "--lose-disks needs a component with `survives` above 0 and `recovers from peers`, without `by merging`");
+          "--lose-disks needs a component with several instances and `recovers from peers`, without `by merging`");
     }
   }
 

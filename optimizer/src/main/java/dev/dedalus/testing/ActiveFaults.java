@@ -80,16 +80,17 @@ final class ActiveFaults {
           Explorer.canLoseDisk(component)
               && !blank.contains(node)
               && stayingDown.isEmpty()
-              && canSpare(component, node);
+              // The runtime also rebuilds one node of a component that survives no failure.
+              && canSpare(component, node, Math.max(1, component.survives()));
       case STAY_DOWN ->
           !stayingDown.contains(node)
               && !downByScript.contains(node)
-              && canSpare(component, node)
+              && canSpare(component, node, component.survives())
               && setup.nodes.stream().allMatch(this::isIntact);
     };
   }
 
-  private boolean canSpare(Component component, NodeValue node) {
+  private boolean canSpare(Component component, NodeValue node, int unavailableMax) {
     long unavailable =
         component.nodes().stream()
             .filter(other ->
@@ -98,7 +99,7 @@ final class ActiveFaults {
                     || downByScript.contains(other)
                     || stayingDown.contains(other))
             .count();
-    return unavailable <= component.survives();
+    return unavailable <= unavailableMax;
   }
 
   private boolean isIntact(NodeValue node) {

@@ -132,7 +132,9 @@ public final class Explorer {
 
   /** Whether a search can lose disks of a component. It does not simulate repair by merging. */
   public static boolean canLoseDisk(Component component) {
-    return component.recoversFromPeers() && component.merge().isEmpty() && component.survives() > 0;
+    return component.recoversFromPeers()
+        && component.merge().isEmpty()
+        && component.instances() > 1;
   }
 
   /** Whether a word is a complete argument for {@link #replay}. */

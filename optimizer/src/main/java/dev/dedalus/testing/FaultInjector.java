@@ -63,6 +63,9 @@ final class FaultInjector {
 
   /** An announced stop ends in a crash, at any point of the handover, and that in a start. */
   private void end(Active fault) {
+    if (fault.recovery() instanceof Action.NodeEvent event && event.change() != NodeChange.CRASH) {
+      maybeLoseDiskOfPeer(run.setup.nodes.get(event.node()));
+    }
     if (fault.recovery() instanceof Action.NodeEvent event && event.change() == NodeChange.START) {
       maybeStartPartially(event.node());
     }
@@ -70,6 +73,26 @@ final class FaultInjector {
     if (fault.recovery() instanceof Action.NodeEvent event && event.change() == NodeChange.CRASH) {
       dropSomeFrom(event.node());
       endLater(new Action.NodeEvent(NodeChange.START, event.node()));
+    }
+  }
+
+  /** A write has the fewest copies just before a node returns from a pause or a crash. */
+  private void maybeLoseDiskOfPeer(NodeValue absent) {
+    if (!mix.faults().contains(FaultKind.LOST_DISK) || random.nextBoolean()) {
+      return;
+    }
+    List<NodeValue> peers =
+        new ArrayList<>(run.setup.program.component(absent.component()).nodes());
+    peers.remove(absent);
+    if (peers.isEmpty()) {
+      return;
+    }
+    int peer = run.setup.nodes.indexOf(peers.get(random.nextInt(peers.size())));
+    Action.NodeEvent loss = new Action.NodeEvent(NodeChange.LOSE_DISK, peer);
+    if (run.allows(loss)) {
+      run.apply(loss);
+      dropSomeFrom(peer);
+      endLater(new Action.NodeEvent(NodeChange.START, peer));
     }
   }
 

@@ -55,6 +55,9 @@ record FaultMix(
     if (injects && setup.hasBudgets() && random.nextInt(6) == 0) {
       return aroundSkips(scale, random);
     }
+    if (scope == Scope.WITH_LOST_DISKS && random.nextInt(4) == 0) {
+      return aroundLag(scale, random);
+    }
     return new FaultMix(
         injects ? kinds(setup, scope, random) : List.of(),
         injects ? oneOf(random, 0, 0, 0, 0.02, 0.1, 0.3) : 0,
@@ -91,6 +94,25 @@ record FaultMix(
         16 * scale,
         8 * scale,
         thinkMillis);
+  }
+
+  /** Returns a mix with long pauses and no lost messages, so that the other nodes get far ahead. */
+  private static FaultMix aroundLag(long scale, SplittableRandom random) {
+    return new FaultMix(
+        List.of(FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.LOST_DISK),
+        0,
+        oneOf(random, 0, 0.05),
+        0,
+        0,
+        0.03,
+        0.1,
+        0,
+        Integer.MAX_VALUE,
+        true,
+        2,
+        scale * (long) oneOf(random, 8, 32),
+        scale,
+        scale * (long) oneOf(random, 1, 4));
   }
 
   private static List<FaultKind> kinds(TestSetup setup, Scope scope, SplittableRandom random) {

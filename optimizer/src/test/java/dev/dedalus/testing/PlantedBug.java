@@ -1,6 +1,7 @@
 package dev.dedalus.testing;
 
 import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.LibrarySources;
 import dev.dedalus.library.LibraryVariant;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.Placement;
@@ -85,7 +86,19 @@ record PlantedBug(
                     ProgramLibrary.text("kv").orElseThrow() + CATCHES_UP, Map.of()),
             PlantedBug::firstKv,
             true,
-            500));
+            500),
+        new PlantedBug(
+            "kv of revision 6 loses writes with one disk after a replica has lagged",
+            () -> LibrarySearches.withTinyRetention("kv"),
+            () -> LibrarySearches.withTinyRetention("kv", LibrarySources.REVISION_6),
+            true,
+            2_000),
+        new PlantedBug(
+            "lock of revision 6 ends a lease early",
+            () -> LibrarySearches.withLeaseTest("lock", LibrarySources.LATEST),
+            () -> LibrarySearches.withLeaseTest("lock", LibrarySources.REVISION_6),
+            false,
+            1_000));
   }
 
   /** Plants a bug by replacing pieces of a program's text, each of which occurs once. */
