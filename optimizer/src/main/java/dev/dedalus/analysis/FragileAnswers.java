@@ -1,5 +1,6 @@
 package dev.dedalus.analysis;
 
+import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
@@ -30,8 +31,17 @@ import java.util.TreeSet;
  * components. A retained relation that is not durable is lost when its node restarts. A reply that
  * depends on such a relation may then never be sent, or be sent again with different values. Any
  * other reply can only be lost with the messages in flight, and a retry produces it again.
+ *
+ * <p>A consensus protocol also has such relations, for example its leader's progress, but no reply
+ * changes when they are lost. No search of dependencies can see that. The search therefore skips
+ * the programs whose authors cannot break that guarantee, and no others: a program that includes
+ * {@code lib/raft} or {@code lib/paxos} by itself could reply before a command is committed.
  */
 public final class FragileAnswers {
+  /** The library's programs on consensus that are not written as a {@code service}. */
+  private static final List<String> ON_CONSENSUS =
+      List.of("kv", "lock", "log", "raft", "sharded-lock");
+
   private final CheckedProgram program;
   private final Set<Place> reached = new HashSet<>();
   private final Deque<Place> open = new ArrayDeque<>();
@@ -58,6 +68,9 @@ public final class FragileAnswers {
 
   /** Finds all such replies of a program, in the order of its requests and their replies. */
   public static List<Answer> of(CheckedProgram program) {
+    if (repliesFromDurableLog(program)) {
+      return List.of();
+    }
     List<Answer> answers = new ArrayList<>();
     for (Request request : program.requests()) {
       for (String reply : request.replies()) {
@@ -73,6 +86,17 @@ public final class FragileAnswers {
       }
     }
     return List.copyOf(answers);
+  }
+
+  /**
+   * Whether every reply follows from a durable, replicated log, which also stores it for retries.
+   */
+  private static boolean repliesFromDurableLog(CheckedProgram program) {
+    return program.durable()
+        && (program.service().isPresent()
+            || ON_CONSENSUS.stream()
+                .flatMap(name -> ProgramLibrary.text(name).stream())
+                .anyMatch(program.source().text()::equals));
   }
 
   private void from(String reply) {

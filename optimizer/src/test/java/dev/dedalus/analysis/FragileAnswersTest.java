@@ -1,10 +1,13 @@
 package dev.dedalus.analysis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.analysis.FragileAnswers.Answer;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.ParseResult;
@@ -12,6 +15,8 @@ import dev.dedalus.syntax.Parser;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FragileAnswersTest {
   private static final String HEAD =
@@ -114,6 +119,22 @@ class FragileAnswersTest {
     assertEquals(List.of("command committed {leader=[votes]}"), lines(program(forgetful).logged()));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"store", "raft", "sharded-lock"})
+  void consensusProtectsRepliesOnlyWithADurableLog(String name) {
+    CheckedProgram program = program(text(name));
+    assertEquals(List.of(), lines(program.logged()));
+    assertNotEquals(List.of(), lines(program.ephemeral()));
+  }
+
+  @Test
+  void aCopyOfALibraryProgramThatRepliesBeforeTheCommitStaysListed() {
+    String hasty =
+        text("raft").replace("raft::result(c, id, 1, _).", "raft::proposed((c, id, _, _)).");
+    assertTrue(
+        lines(program(hasty).logged()).stream().anyMatch(line -> line.startsWith("put stored ")));
+  }
+
   private static List<String> of(String components) {
     return lines(HEAD + components);
   }
@@ -128,7 +149,8 @@ class FragileAnswersTest {
 
   private static CheckedProgram program(String text) {
     ParseResult parsed = Parser.parse("test.ded", text);
-    CheckResult checked = Checker.check(parsed.program().orElseThrow(), Map.of());
+    CheckResult checked =
+        Checker.check(parsed.program().orElseThrow(), Map.of(), new LibraryFiles());
     return checked
         .program()
         .orElseThrow(() -> new AssertionError(checked.diagnostics().toString()));

@@ -63,6 +63,18 @@ class PlanContentsTest {
   }
 
   @Test
+  void namesNoAnswerOfTheDurableServicesOfTheLibrary() {
+    for (String manifest :
+        List.of(
+            UNOPTIMIZED.formatted("kv", "Log"),
+            UNOPTIMIZED
+                .formatted("store", "Log")
+                .replace("durability", "goals: {maxPods: 8}, durability"))) {
+      assertEquals(List.of(), Samples.blueprint(manifest).plan().fragileAnswers());
+    }
+  }
+
+  @Test
   void namesTheAnswersThatAnEphemeralProgramMayLose() {
     PlanContent plan =
         Samples.blueprint(UNOPTIMIZED.formatted("benchmark/voting", "Ephemeral")).plan();
