@@ -127,6 +127,28 @@ class KubectlIT {
   }
 
   @Test
+  void theOptionsOfKubectlMayPrecedeTheSubcommand() {
+    String file = cluster.kubeconfig().toString();
+    String expected = plugin("status", "voting-small").out();
+    assertEquals(
+        expected,
+        Outcome.ofPlugin("--kubeconfig", file, "-n", NAMESPACE, "status", "voting-small").out());
+    assertEquals(
+        expected,
+        Outcome.ofPlugin("--namespace=" + NAMESPACE, "status", "voting-small", "--kubeconfig", file)
+            .out());
+    assertEquals(
+        expected,
+        Outcome.ofPlugin(
+                "-n", "other", "--kubeconfig", file, "status", "voting-small", "-n", NAMESPACE)
+            .out());
+    assertEquals(
+        "dedalus: --context: the kubeconfig has no context absent\n",
+        Outcome.ofPlugin("--context", "absent", "--kubeconfig", file, "diff", "voting-small")
+            .errors());
+  }
+
+  @Test
   void explainPrintsWhatTheLocalCommandPrints() {
     Outcome outcome = plugin("explain", "voting-small");
     assertEquals("", outcome.errors());

@@ -7,7 +7,6 @@ import dev.dedalus.process.ExitStatus;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,8 +31,7 @@ import picocli.CommandLine.Parameters;
     })
 final class ApproveCommand implements Callable<Integer> {
   private final Terminal terminal;
-
-  @Mixin private ClusterOptions cluster = new ClusterOptions();
+  private final ClusterOptions cluster;
 
   @Parameters(paramLabel = "NAME", description = "Name of the DedalusProtocol.")
   private String name = "";
@@ -46,8 +44,9 @@ final class ApproveCommand implements Callable<Integer> {
               + "proposed another plan.")
   private Optional<String> plan = Optional.empty();
 
-  ApproveCommand(Terminal terminal) {
+  ApproveCommand(Terminal terminal, ClusterOptions cluster) {
     this.terminal = terminal;
+    this.cluster = cluster;
   }
 
   @Override

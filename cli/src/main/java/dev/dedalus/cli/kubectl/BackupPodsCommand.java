@@ -35,16 +35,16 @@ import picocli.CommandLine.Parameters;
     })
 final class BackupPodsCommand implements Callable<Integer> {
   private final Terminal terminal;
-
-  @Mixin private ClusterOptions cluster = new ClusterOptions();
+  private final ClusterOptions cluster;
 
   @Parameters(paramLabel = "NAME", description = "Name of the DedalusProtocol.")
   private String name = "";
 
   @Mixin private BackupTarget target = new BackupTarget();
 
-  BackupPodsCommand(Terminal terminal) {
+  BackupPodsCommand(Terminal terminal, ClusterOptions cluster) {
     this.terminal = terminal;
+    this.cluster = cluster;
   }
 
   @Override

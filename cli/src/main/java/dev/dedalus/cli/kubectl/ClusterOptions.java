@@ -7,26 +7,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 
-/** Which cluster and namespace, by the options that kubectl has. */
+/** Selects the cluster and the namespace with kubectl's options, before or after the subcommand. */
 final class ClusterOptions {
   private static final int MILLIS_MAX = 10_000;
   private static final int RETRIES = 2;
 
   @Option(
       names = {"-n", "--namespace"},
+      scope = ScopeType.INHERIT,
       paramLabel = "NAME",
       description = "Namespace of the protocol (default: the context's namespace).")
   private Optional<String> namespace = Optional.empty();
 
   @Option(
       names = "--context",
+      scope = ScopeType.INHERIT,
       paramLabel = "NAME",
       description = "Kubeconfig context to use (default: the current context).")
   private Optional<String> context = Optional.empty();
 
   @Option(
       names = "--kubeconfig",
+      scope = ScopeType.INHERIT,
       paramLabel = "FILE",
       description = "Kubeconfig file to use (default: $KUBECONFIG, or ~/.kube/config).")
   private Optional<Path> kubeconfig = Optional.empty();

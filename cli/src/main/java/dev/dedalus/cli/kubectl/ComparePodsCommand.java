@@ -21,15 +21,16 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Example:", "  kubectl dedalus compare kv", "", ComparisonReport.EXIT_STATUSES})
 final class ComparePodsCommand implements Callable<Integer> {
   private final Terminal terminal;
-  @Mixin private ClusterOptions cluster = new ClusterOptions();
+  private final ClusterOptions cluster;
 
   @Parameters(paramLabel = "NAME", description = "Name of the DedalusProtocol.")
   private String name = "";
 
   @Mixin private ComparisonReport report = new ComparisonReport();
 
-  ComparePodsCommand(Terminal terminal) {
+  ComparePodsCommand(Terminal terminal, ClusterOptions cluster) {
     this.terminal = terminal;
+    this.cluster = cluster;
   }
 
   @Override

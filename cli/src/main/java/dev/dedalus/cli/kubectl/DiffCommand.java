@@ -10,7 +10,6 @@ import dev.dedalus.process.ExitStatus;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code kubectl dedalus diff}. */
@@ -22,14 +21,14 @@ import picocli.CommandLine.Parameters;
     footer = {"", "Example:", "  kubectl dedalus diff voting-small"})
 final class DiffCommand implements Callable<Integer> {
   private final Terminal terminal;
-
-  @Mixin private ClusterOptions cluster = new ClusterOptions();
+  private final ClusterOptions cluster;
 
   @Parameters(paramLabel = "NAME", description = "Name of the DedalusProtocol.")
   private String name = "";
 
-  DiffCommand(Terminal terminal) {
+  DiffCommand(Terminal terminal, ClusterOptions cluster) {
     this.terminal = terminal;
+    this.cluster = cluster;
   }
 
   @Override

@@ -40,8 +40,7 @@ import picocli.CommandLine.Parameters;
     })
 final class ExplainPlanCommand implements Callable<Integer> {
   private final Terminal terminal;
-
-  @Mixin private ClusterOptions cluster = new ClusterOptions();
+  private final ClusterOptions cluster;
 
   @Parameters(paramLabel = "NAME", description = "Name of the DedalusProtocol.")
   private String name = "";
@@ -60,8 +59,9 @@ final class ExplainPlanCommand implements Callable<Integer> {
 
   @Mixin private ExplanationOptions output = new ExplanationOptions();
 
-  ExplainPlanCommand(Terminal terminal) {
+  ExplainPlanCommand(Terminal terminal, ClusterOptions cluster) {
     this.terminal = terminal;
+    this.cluster = cluster;
   }
 
   @Override

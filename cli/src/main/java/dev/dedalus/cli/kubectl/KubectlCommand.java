@@ -41,17 +41,18 @@ public final class KubectlCommand implements Callable<Integer> {
 
   /** The command with those below it. */
   public static CommandLine of(Terminal terminal, StopSignal signal) {
+    ClusterOptions cluster = new ClusterOptions();
     Map<String, Object> commands = new TreeMap<>();
-    commands.put("approve", new ApproveCommand(terminal));
-    commands.put("backup", new BackupPodsCommand(terminal));
-    commands.put("compare", new ComparePodsCommand(terminal));
-    commands.put("diff", new DiffCommand(terminal));
-    commands.put("explain", new ExplainPlanCommand(terminal));
-    commands.put("query", new QueryPodsCommand(terminal));
-    commands.put("replace", new ReplaceCommand(terminal));
-    commands.put("restore", new RestoreCommand(terminal));
-    commands.put("status", new StatusCommand(terminal, signal));
-    CommandLine all = new CommandLine(new KubectlCommand(terminal));
+    commands.put("approve", new ApproveCommand(terminal, cluster));
+    commands.put("backup", new BackupPodsCommand(terminal, cluster));
+    commands.put("compare", new ComparePodsCommand(terminal, cluster));
+    commands.put("diff", new DiffCommand(terminal, cluster));
+    commands.put("explain", new ExplainPlanCommand(terminal, cluster));
+    commands.put("query", new QueryPodsCommand(terminal, cluster));
+    commands.put("replace", new ReplaceCommand(terminal, cluster));
+    commands.put("restore", new RestoreCommand(terminal, cluster));
+    commands.put("status", new StatusCommand(terminal, cluster, signal));
+    CommandLine all = new CommandLine(new KubectlCommand(terminal)).addMixin("cluster", cluster);
     commands.forEach(all::addSubcommand);
     return all;
   }

@@ -30,16 +30,16 @@ import picocli.CommandLine.Parameters;
     })
 final class QueryPodsCommand implements Callable<Integer> {
   private final Terminal terminal;
-
-  @Mixin private ClusterOptions cluster = new ClusterOptions();
+  private final ClusterOptions cluster;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the DedalusProtocol.")
   private String name = "";
 
   @Mixin private QueryOptions query = new QueryOptions();
 
-  QueryPodsCommand(Terminal terminal) {
+  QueryPodsCommand(Terminal terminal, ClusterOptions cluster) {
     this.terminal = terminal;
+    this.cluster = cluster;
   }
 
   @Override

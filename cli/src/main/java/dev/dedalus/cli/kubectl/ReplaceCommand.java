@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -56,8 +55,7 @@ final class ReplaceCommand implements Callable<Integer> {
   private static final Duration POLL_PERIOD = Duration.ofSeconds(1);
 
   private final Terminal terminal;
-
-  @Mixin private ClusterOptions cluster = new ClusterOptions();
+  private final ClusterOptions cluster;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the DedalusProtocol.")
   private String name = "";
@@ -76,8 +74,9 @@ final class ReplaceCommand implements Callable<Integer> {
   @Option(names = "--no-wait", description = "Do not wait for the new pod.")
   private boolean skipsWait;
 
-  ReplaceCommand(Terminal terminal) {
+  ReplaceCommand(Terminal terminal, ClusterOptions cluster) {
     this.terminal = terminal;
+    this.cluster = cluster;
   }
 
   @Override

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code kubectl dedalus restore}. */
@@ -54,8 +53,7 @@ import picocli.CommandLine.Parameters;
     })
 final class RestoreCommand implements Callable<Integer> {
   private final Terminal terminal;
-
-  @Mixin private ClusterOptions cluster = new ClusterOptions();
+  private final ClusterOptions cluster;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the DedalusProtocol.")
   private String name = "";
@@ -66,8 +64,9 @@ final class RestoreCommand implements Callable<Integer> {
       description = "Backup to restore: a file, or s3://BUCKET/PATH.")
   private String file = "";
 
-  RestoreCommand(Terminal terminal) {
+  RestoreCommand(Terminal terminal, ClusterOptions cluster) {
     this.terminal = terminal;
+    this.cluster = cluster;
   }
 
   @Override

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -45,9 +44,8 @@ final class StatusCommand implements Callable<Integer> {
   private static final Duration EVERY = Duration.ofSeconds(5);
 
   private final Terminal terminal;
+  private final ClusterOptions cluster;
   private final StopSignal signal;
-
-  @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   @Parameters(paramLabel = "NAME", description = "Name of the DedalusProtocol.")
   private String name = "";
@@ -64,8 +62,9 @@ final class StatusCommand implements Callable<Integer> {
       description = "Output format: text (default) or json.")
   private OutputFormat output = OutputFormat.text;
 
-  StatusCommand(Terminal terminal, StopSignal signal) {
+  StatusCommand(Terminal terminal, ClusterOptions cluster, StopSignal signal) {
     this.terminal = terminal;
+    this.cluster = cluster;
     this.signal = signal;
   }
 
