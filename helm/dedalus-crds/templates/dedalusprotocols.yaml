@@ -487,7 +487,7 @@ spec:
                       type: object
                       default: {}
                     schedule:
-                      description: "When to take backups, in the syntax of a CronJob, such as `0 3 * * *` or `@hourly`."
+                      description: "When to take backups, in the syntax of a CronJob, such as `0 3 * * *` or `@hourly`. A schedule that can never fire is invalid."
                       maxLength: 128
                       pattern: "^(?:@[a-z]+|[-*/,?0-9A-Za-z]+( +[-*/,?0-9A-Za-z]+){4})$"
                       type: string
@@ -1225,6 +1225,9 @@ spec:
                           description: The URL of the object.
                           type: string
                       type: object
+                    nextScheduleTime:
+                      description: "The time at which the next backup is due, in RFC 3339 format. The field is absent while the schedule is suspended."
+                      type: string
                     waitingFor:
                       description: "Why no backup can start, as a message for people. The field is absent otherwise."
                       type: string

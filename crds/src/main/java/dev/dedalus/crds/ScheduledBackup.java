@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** Backups to object storage that a CronJob takes. */
 public record ScheduledBackup(
     @JsonPropertyDescription(
-            "When to take backups, in the syntax of a CronJob, such as `0 3 * * *` or `@hourly`.")
+            "When to take backups, in the syntax of a CronJob, such as `0 3 * * *` or `@hourly`."
+                + " A schedule that can never fire is invalid.")
         @Required
         @Size(max = 128)
         @Pattern("@[a-z]+|[-*/,?0-9A-Za-z]+( +[-*/,?0-9A-Za-z]+){4}")

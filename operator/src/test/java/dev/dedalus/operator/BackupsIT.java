@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.crds.manifest.ManifestReader;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.BackupStatus;
+import dev.dedalus.crds.status.ConditionType;
+import dev.dedalus.crds.status.ProtocolStatus;
+import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.job.JobResult;
 import dev.dedalus.operator.job.JobTask;
@@ -82,6 +85,7 @@ class BackupsIT {
     Map<String, String> pods = volumes.podUids();
     operator.apply(NAME, spec(backup("0 0 29 2 *")));
     volumes.await(CronJob.class, all -> all.size() == 1);
+    operator.await(NAME, ConditionType.LastBackupSucceeded, Reason.NoBackupYet);
     assertEquals("yes", can("create", "pods/store-store-0-0", "portforward"));
     assertEquals("no", can("create", "pods/store-router-0", "portforward"));
     assertEquals("no", can("create", "configmaps"));
@@ -100,15 +104,23 @@ class BackupsIT {
             List.of("store[1]")),
         success);
     operator.awaitEvent("BackupOmitsNodes", "store[1]");
+    operator.await(NAME, ConditionType.LastBackupSucceeded, Reason.LastBackupSucceeded);
 
     failWithoutRetries("second", "answered 403");
     BackupStatus failed = awaitBackup(status -> status.lastFailure() != null);
     assertEquals(success, failed.lastSuccess());
     assertTrue(operator.warnings(NAME, "BackupFailed").contains("Job second: answered 403"));
+    ProtocolStatus reported = operator.protocol(NAME).getStatus();
+    assertEquals(
+        "False", reported.condition(ConditionType.LastBackupSucceeded).orElseThrow().status());
+    assertTrue(reported.trueCondition(ConditionType.Ready).isPresent());
 
     operator.apply(NAME, spec(""));
     volumes.await(CronJob.class, List::isEmpty);
     operator.await(NAME, protocol -> protocol.getStatus().backup() == null);
+    assertEquals(
+        Optional.empty(),
+        operator.protocol(NAME).getStatus().condition(ConditionType.LastBackupSucceeded));
     assertNull(
         operator
             .client
@@ -117,6 +129,34 @@ class BackupsIT {
             .inNamespace(operator.namespace)
             .withName("store-backup")
             .get());
+    assertEquals(pods, volumes.podUids());
+  }
+
+  @Test
+  void aScheduleThatNeverFiresIsInvalidAndStopsNoPod() {
+    String leapDay = backup("0 3 29 2 *").replace("{schedule", "{timeZone: Asia/Tokyo, schedule");
+    volumes.run(spec(leapDay));
+    Map<String, String> pods = volumes.podUids();
+    String next = awaitBackup(status -> status.nextScheduleTime() != null).nextScheduleTime();
+    assertTrue(String.valueOf(next).endsWith("-02-28T18:00:00Z"), next);
+
+    operator.apply(NAME, spec(backup("0 3 31 2 *")));
+    String message = operator.await(NAME, ConditionType.Stalled, Reason.SpecInvalid).message();
+    assertTrue(message.contains("spec.backup.schedule matches no date"), message);
+    assertEquals(next, awaitBackup(_ -> true).nextScheduleTime());
+
+    // An earlier operator has accepted this schedule, and has written it to the CronJob.
+    operator.stopOperator();
+    kubectl("patch", "cronjob", "store-backup", "--patch={\"spec\":{\"schedule\":\"0 3 31 2 *\"}}");
+    operator.startOperator();
+    operator.await(NAME, protocol -> protocol.getStatus().backup() == null);
+    assertEquals(pods, volumes.podUids());
+
+    operator.apply(NAME, spec(leapDay));
+    awaitBackup(status -> status.nextScheduleTime() != null);
+    operator.apply(NAME, spec(leapDay.replace("{timeZone", "{suspend: true, timeZone")));
+    operator.await(NAME, protocol -> protocol.getStatus().backup() == null);
+    operator.await(NAME, ConditionType.Ready, Reason.AllReady);
     assertEquals(pods, volumes.podUids());
   }
 

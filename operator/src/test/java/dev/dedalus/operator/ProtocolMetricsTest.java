@@ -99,7 +99,7 @@ class ProtocolMetricsTest {
     assertEquals(0, value("backup.last.success.timestamp.seconds"));
 
     JobFailure failure = new JobFailure("1970-01-01T00:02:00Z", "second", "answered 403");
-    observe(new BackupStatus(null, failure, null));
+    observe(new BackupStatus(null, failure, null, null));
     assertEquals(0, value("backup.last.success.timestamp.seconds"));
     assertEquals(120, value("backup.last.failure.timestamp.seconds"));
 
@@ -108,6 +108,7 @@ class ProtocolMetricsTest {
             new BackupStatus.Success(
                 "1970-01-01T00:03:00Z", "third", "b01", "s3://b/x", 1_234L, List.of("replica[1]")),
             failure,
+            null,
             null));
     assertEquals(180, value("backup.last.success.timestamp.seconds"));
     assertEquals(1_234, value("backup.last.success.bytes"));

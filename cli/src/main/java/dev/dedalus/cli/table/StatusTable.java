@@ -1,6 +1,7 @@
 package dev.dedalus.cli.table;
 
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.BackupStatus;
 import dev.dedalus.crds.status.Condition;
 import dev.dedalus.crds.status.FragileAnswer;
 import dev.dedalus.crds.status.ProtocolStatus;
@@ -53,6 +54,8 @@ public final class StatusTable {
       fact(text, "token audience", tls.audience());
       fact(text, "next certificate expiry", tls.certificateExpiry());
     }
+    BackupStatus backup = status.backup();
+    fact(text, "next backup", backup == null ? null : backup.nextScheduleTime());
     fact(text, "waiting for", status.waitingFor());
     return text.toString();
   }
@@ -86,7 +89,7 @@ public final class StatusTable {
   }
 
   private static String fragileAnswers(ProtocolStatus status) {
-    TextTable table = new TextTable("request", "answer", "may be lost on a restart of");
+    TextTable table = new TextTable("request", "reply", "depends on non-durable state of");
     for (FragileAnswer answer : status.fragileAnswers()) {
       table.row(answer.request(), answer.reply(), String.join(", ", answer.components()));
     }

@@ -2,6 +2,7 @@ package dev.dedalus.crds.manifest;
 
 import dev.dedalus.admin.s3.S3Settings;
 import dev.dedalus.admin.s3.S3Url;
+import dev.dedalus.crds.CronSchedule;
 import dev.dedalus.crds.Durability;
 import dev.dedalus.crds.ObjectStorage;
 import dev.dedalus.crds.ProtocolSpec;
@@ -41,9 +42,8 @@ final class BackupCheck {
           "requires durability mode Log: without a WAL, nodes have no state to back up",
           "remove spec.durability.mode, or set it to Log");
     }
-    CronSyntax.mistake(backup.schedule())
-        .ifPresent(advice -> add("spec.backup.schedule", "is not a schedule of a CronJob", advice));
-    if (!CronSyntax.isTimeZone(backup.timeZone())) {
+    schedule(backup.schedule());
+    if (CronSchedule.zone(backup.timeZone()).isEmpty()) {
       add(
           "spec.backup.timeZone",
           "is not a known time zone",
@@ -52,6 +52,20 @@ final class BackupCheck {
     String path = "spec.backup.destination";
     if (storage(backup.destination(), path).filter(url -> !url.isDirectory()).isPresent()) {
       add(path + ".url", "must name a directory", "end the URL with a slash");
+    }
+  }
+
+  private void schedule(String text) {
+    String path = "spec.backup.schedule";
+    try {
+      if (!CronSchedule.parse(text).canFire()) {
+        add(
+            path,
+            "matches no date and time, so no backup would ever start",
+            "use a day that the month has; to take backups only by hand, set spec.backup.suspend");
+      }
+    } catch (IllegalArgumentException invalid) {
+      add(path, "is not a schedule of a CronJob", String.valueOf(invalid.getMessage()));
     }
   }
 

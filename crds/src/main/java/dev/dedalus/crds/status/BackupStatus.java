@@ -3,6 +3,7 @@ package dev.dedalus.crds.status;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +18,19 @@ public record BackupStatus(
         @Nullable JobFailure lastFailure,
     @JsonPropertyDescription(
             "Why no backup can start, as a message for people. The field is absent otherwise.")
-        @Nullable String waitingFor) {
+        @Nullable String waitingFor,
+    @JsonPropertyDescription(
+            "The time at which the next backup is due, in RFC 3339 format. The field is absent while"
+                + " the schedule is suspended.")
+        @Nullable String nextScheduleTime) {
 
   /** The status before the first backup. */
-  public static final BackupStatus NONE = new BackupStatus(null, null, null);
+  public static final BackupStatus NONE = new BackupStatus(null, null, null, null);
+
+  /** Returns this status with the time of the next backup. */
+  public BackupStatus withNextScheduleTime(Instant time) {
+    return new BackupStatus(lastSuccess, lastFailure, waitingFor, time.toString());
+  }
 
   /** A stored backup. Only the time and the Job are known if its pod was deleted too early. */
   @JsonIgnoreProperties(ignoreUnknown = true)

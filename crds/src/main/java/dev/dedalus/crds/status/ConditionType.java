@@ -25,6 +25,9 @@ public enum ConditionType {
   UpToDate(
       "The protocol has finished its [upgrade](../operate/upgrades.md) to the operator's node image"
           + " and library revision, and its plan is safe. This condition does not affect readiness."),
+  LastBackupSucceeded(
+      "The most recent backup of `spec.backup` was stored. This condition does not affect"
+          + " readiness."),
   Paused("`spec.paused` is true, so the operator does not change the protocol."),
   Hibernated("`spec.hibernated` is true, and all pods have stopped."),
   Open(

@@ -380,6 +380,15 @@ public enum Reason {
       "Pods run an image from before 0.6.0. The operator leaves them alone, and only renews their"
           + " certificates.",
       "See [Pods before 0.6.0](../operate/upgrades.md#pods-before-060)."),
+  LastBackupSucceeded(ConditionType.LastBackupSucceeded, "The most recent backup was stored."),
+  LastBackupFailed(
+      ConditionType.LastBackupSucceeded,
+      "All attempts of the most recent backup failed, or the operator could not write the CronJob.",
+      "Correct the cause in the message, and [take a backup](../operate/backups.md#scheduled-backups)."),
+  NoBackupYet(
+      ConditionType.LastBackupSucceeded,
+      "No backup has finished yet. The status is `Unknown`.",
+      "Wait for `status.backup.nextScheduleTime`, unless the message names an obstacle."),
   PausedBySpec(
       Paused, "`spec.paused` is true.", "Set `spec.paused: false` to resume reconciliation."),
   NotPaused(Paused, "`spec.paused` is false."),

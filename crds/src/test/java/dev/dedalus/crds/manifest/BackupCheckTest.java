@@ -3,7 +3,6 @@ package dev.dedalus.crds.manifest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,15 +33,6 @@ class BackupCheckTest {
     assertEquals(List.of(), ManifestReader.read("store.yaml", VALID).problems());
   }
 
-  @Test
-  void theAdviceNamesTheWrongItemAndItsRange() {
-    assertEquals(
-        Optional.of(
-            "the day of the week `7` must be a value from 0 to 6 (0 is sun), an ascending range or"
-                + " `*`, with an optional step such as `/2`"),
-        CronSyntax.mistake("0 3 * * 1,7"));
-  }
-
   @ParameterizedTest
   @CsvSource({
     "new/, new, spec.backup.destination.url",
@@ -50,6 +40,7 @@ class BackupCheckTest {
     "a.invalid, user@a.invalid, spec.backup.destination.endpoint",
     "0 3 * * *, daily, spec.backup.schedule",
     "0 3 * * *, 0 3 * * 7, spec.backup.schedule",
+    "0 3 * * *, 0 3 31 2 *, spec.backup.schedule",
     "0 3 * * *, @fortnightly, spec.backup.schedule",
     "Europe/Berlin, Europe/Berln, spec.backup.timeZone",
     "c.invalid:3128, c.invalid, spec.restore.source.proxy",

@@ -65,6 +65,12 @@ class ConditionsPageTest {
           A protocol has this condition if it sets `goals.throughput` or `goals.autoscale`. See
           [Check a goal](../operate/scaling.md#check-a-goal).
           """;
+      case LastBackupSucceeded ->
+          """
+
+          A protocol has this condition if it sets `spec.backup`. The condition keeps its value while a
+          backup runs.
+          """;
       case Hibernated ->
           """
 

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.backup;
 
+import dev.dedalus.crds.CronSchedule;
 import dev.dedalus.crds.status.BackupStatus;
 import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.JobFailure;
@@ -8,7 +9,9 @@ import dev.dedalus.operator.apply.ProtocolEvent;
 import dev.dedalus.operator.job.JobResult;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJobSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +37,29 @@ record BackupSchedule(JobApi api, Consumer<ProtocolEvent> events) {
             .filter(job -> JobEnd.of(job).isEmpty())
             .flatMap(job -> api.obstacle(job).stream())
             .findFirst()
-            .orElse(null));
+            .orElse(null),
+        null);
+  }
+
+  /** Reads the CronJob and not the spec, which may be invalid, paused or not applied yet. */
+  Optional<Instant> next(Instant now) {
+    return api.cronJob()
+        .filter(job -> !job.isMarkedForDeletion())
+        .map(CronJob::getSpec)
+        .filter(spec -> !Boolean.TRUE.equals(spec.getSuspend()))
+        .flatMap(spec -> next(spec, now));
+  }
+
+  private static Optional<Instant> next(CronJobSpec spec, Instant now) {
+    try {
+      CronSchedule schedule = CronSchedule.parse(spec.getSchedule());
+      return Optional.ofNullable(spec.getTimeZone())
+          .flatMap(CronSchedule::zone)
+          .flatMap(zone -> schedule.next(now, zone));
+    } catch (IllegalArgumentException _) {
+      // A manual change can use a form that the spec does not allow, such as `@every 1h`.
+      return Optional.empty();
+    }
   }
 
   private static Optional<JobEnd> latest(List<JobEnd> ends, boolean succeeded) {

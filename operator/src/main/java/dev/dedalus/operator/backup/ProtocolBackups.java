@@ -104,10 +104,16 @@ public final class ProtocolBackups {
       restoreStatus = restore.observe(stored, isRestored && isReady);
     }
     jobs.ifPresent(builder -> write(builder, stored, isRestored));
+    Optional<Instant> next = hasSchedule ? schedule.next(now) : Optional.empty();
+    if (next.isPresent()) {
+      backupStatus = Objects.requireNonNull(backupStatus).withNextScheduleTime(next.get());
+    }
     // Server-side apply turns an object whose last field is removed into null, which is invalid.
     BackupStatus backup = BackupStatus.NONE.equals(backupStatus) ? null : backupStatus;
     RestoreStatus restored = RestoreStatus.NONE.equals(restoreStatus) ? null : restoreStatus;
-    return new Report(backup, restored, nextCheck(restored));
+    // No informer reports a backup that Kubernetes skips, after which the next time is outdated.
+    Optional<Duration> untilNext = next.map(time -> Duration.between(now, time).plus(SOON));
+    return new Report(backup, restored, nextCheck(restored).or(() -> untilNext));
   }
 
   private void write(BackupJobs jobs, RestoreStatus stored, boolean isRestored) {
@@ -176,7 +182,7 @@ public final class ProtocolBackups {
                 time, new ObjectNames(protocol.getMetadata().getName()).backup(), obstacle);
       }
     }
-    backupStatus = new BackupStatus(status.lastSuccess(), failure, obstacle);
+    backupStatus = new BackupStatus(status.lastSuccess(), failure, obstacle, null);
   }
 
   private void warnOnce(EventReason reason, String message, @Nullable String reported) {

@@ -70,12 +70,12 @@ public final class ProtocolStatusWriter {
       UnaryOperator<ProtocolStatus> addBackups) {
     Function<List<StatefulSet>, ProtocolStatus> build =
         sets ->
-            addBackups.apply(
-                build(
-                    StatusInputs.of(fetched, scaled.validated(), action, applied, sets, exposure()),
-                    tls,
-                    scaled.goal(),
-                    upgrade));
+            build(
+                StatusInputs.of(fetched, scaled.validated(), action, applied, sets, exposure()),
+                tls,
+                scaled.goal(),
+                upgrade,
+                addBackups);
     ProtocolStatus status = build.apply(sets());
     if (isReady(status) && !isReady(protocol.getStatus())) {
       status = build.apply(TerminatingPods.exclude(context.getClient(), protocol, sets()));
@@ -175,7 +175,8 @@ public final class ProtocolStatusWriter {
             exposure());
     Optional<GoalReport> unchanged =
         before.condition(ConditionType.GoalMet).map(_ -> GoalReport.measuring(true));
-    ProtocolStatus status = build(inputs, Optional.empty(), unchanged, Optional.empty());
+    ProtocolStatus status =
+        build(inputs, Optional.empty(), unchanged, Optional.empty(), UnaryOperator.identity());
     return hasChanged(status)
         ? ErrorStatusUpdateControl.patchStatus(patch(protocol, status))
         : ErrorStatusUpdateControl.noStatusUpdate();
@@ -185,14 +186,16 @@ public final class ProtocolStatusWriter {
       StatusInputs inputs,
       Optional<TlsReport> tls,
       Optional<GoalReport> goal,
-      Optional<UpgradeReport> upgrade) {
+      Optional<UpgradeReport> upgrade,
+      UnaryOperator<ProtocolStatus> addBackups) {
     Instant now = clock.instant();
     ProtocolStatus status = StatusBuilder.of(inputs, now);
     status = TlsCondition.add(status, inputs.before(), tls, now);
     status = GoalCondition.add(status, inputs.before(), goal, now);
     status = UpgradeCondition.add(status, inputs.before(), upgrade, now);
     PodZones zones = PodZones.of(context.getSecondaryResources(EndpointSlice.class));
-    return ZoneCondition.add(status, inputs, zones, specHas("zones"), now);
+    status = addBackups.apply(ZoneCondition.add(status, inputs, zones, specHas("zones"), now));
+    return specHas("backup") ? BackupCondition.add(status, inputs.before(), now) : status;
   }
 
   private boolean specHas(String field) {
