@@ -149,6 +149,13 @@ class KubectlIT {
   }
 
   @Test
+  void aSuggestedCommandNamesTheNamespace() {
+    assertEquals(
+        "dedalus: voting-small is not running: see kubectl dedalus status voting-small -n kubectl-it\n",
+        plugin("replace", "voting-small", "leader-0", "--dry-run").errors());
+  }
+
+  @Test
   void explainPrintsWhatTheLocalCommandPrints() {
     Outcome outcome = plugin("explain", "voting-small");
     assertEquals("", outcome.errors());

@@ -62,8 +62,8 @@ final class ApproveCommand implements Callable<Integer> {
             plan.get()
                 + " is not waiting for approval; the proposed plan is "
                 + proposed
-                + ": see kubectl dedalus diff "
-                + name);
+                + ": see "
+                + connected.command("dedalus diff " + name));
       }
       connected.approve(proposed);
       terminal.print(name + ": " + proposed + " is approved");

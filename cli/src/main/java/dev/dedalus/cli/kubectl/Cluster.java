@@ -57,6 +57,11 @@ final class Cluster implements AutoCloseable {
     return namespace == null ? "default" : namespace;
   }
 
+  /** Returns a kubectl command for a message. It names the namespace, so that it can be pasted. */
+  String command(String arguments) {
+    return "kubectl " + arguments + " -n " + namespace();
+  }
+
   /**
    * A protocol.
    *
@@ -315,7 +320,7 @@ final class Cluster implements AutoCloseable {
       throws CommandException {
     String active = protocol(name).getStatus().activePlan();
     if (active == null) {
-      throw notRunning.apply(name + " is not running: see kubectl dedalus status " + name);
+      throw notRunning.apply(name + " is not running: see " + command("dedalus status " + name));
     }
     return active;
   }

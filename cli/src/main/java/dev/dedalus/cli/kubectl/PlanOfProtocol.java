@@ -27,6 +27,8 @@ final class PlanOfProtocol {
         .or(() -> Optional.ofNullable(found.getStatus().activePlan()))
         .orElseThrow(() ->
             CommandException.input(
-                protocol + " has no plan yet: see kubectl dedalus status " + protocol));
+                protocol
+                    + " has no plan yet: see "
+                    + cluster.command("dedalus status " + protocol)));
   }
 }

@@ -85,14 +85,15 @@ final class ReplaceCommand implements Callable<Integer> {
       ProtocolStatus status = connected.protocol(name).getStatus();
       String active = status.activePlan();
       if (active == null) {
-        throw CommandException.input(name + " is not running: see kubectl dedalus status " + name);
+        throw CommandException.input(
+            name + " is not running: see " + connected.command("dedalus status " + name));
       }
       Replacement.requireStablePlan(name, status);
       Replacement.requireConnectedPods(name, status);
       Placement placement = connected.wholePlan(active).placement();
       List<String> names = placement.nodes().stream().map(PhysicalNode::name).toList();
       Map<String, String> podNames = connected.pods(active, names);
-      PhysicalNode node = find(placement, podNames);
+      PhysicalNode node = find(connected, placement, podNames);
       NodePods pods = connected.nodePods(name);
       Replacement.requireRecoverable(
           placement, node, other -> pods.isUp(podNames.getOrDefault(other.name(), "")));
@@ -110,7 +111,7 @@ final class ReplaceCommand implements Callable<Integer> {
     }
   }
 
-  private PhysicalNode find(Placement placement, Map<String, String> podNames)
+  private PhysicalNode find(Cluster connected, Placement placement, Map<String, String> podNames)
       throws CommandException {
     return placement.nodes().stream()
         .filter(
@@ -118,9 +119,14 @@ final class ReplaceCommand implements Callable<Integer> {
         .findFirst()
         .orElseThrow(() ->
             CommandException.input(
-                ("%s has no node %s; list its pods with:"
-                        + " kubectl get pods -l dedalus.dev/protocol=%1$s,dedalus.dev/role=node")
-                    .formatted(name, nodeOrPod)));
+                "%s has no node %s; list its pods with: %s"
+                    .formatted(
+                        name,
+                        nodeOrPod,
+                        connected.command(
+                            "get pods -l dedalus.dev/protocol="
+                                + name
+                                + ",dedalus.dev/role=node"))));
   }
 
   private void replace(Cluster connected, NodePods pods, String podName) throws CommandException {
@@ -128,8 +134,8 @@ final class ReplaceCommand implements Callable<Integer> {
     Optional<PersistentVolumeClaim> claim = pod.flatMap(pods::claim);
     if (claim.isEmpty()) {
       throw CommandException.input(
-          "the pod %s or its claim does not exist yet: see kubectl dedalus status %s"
-              .formatted(podName, name));
+          "the pod %s or its claim does not exist yet: see %s"
+              .formatted(podName, connected.command("dedalus status " + name)));
     }
     String objects = "the claim " + claim.get().getMetadata().getName() + " and the pod " + podName;
     if (isDryRun) {
@@ -162,7 +168,7 @@ final class ReplaceCommand implements Callable<Integer> {
           isOld
               ? "the old pod to terminate; if its host is permanently gone, run: kubectl delete node "
                   + old.getSpec().getNodeName()
-              : "the new pod to recover; see kubectl dedalus status " + name;
+              : "the new pod to recover; see " + connected.command("dedalus status " + name);
       if (Scheduler.SYSTEM.nanos() - deadline >= 0) {
         throw CommandException.failed(
             "the replacement continues, but it is still waiting for " + obstacle);

@@ -71,10 +71,15 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
+    try (Cluster connected = cluster.connect()) {
+      return restore(connected);
+    }
+  }
+
+  private int restore(Cluster connected) throws CommandException {
     try (BackupSource source = BackupSource.of(file, terminal);
         BackupFile backup = source.open();
-        AlignedCopy aligned = new AlignedCopy(TemporaryDirectory.create(), terminal);
-        Cluster connected = cluster.connect()) {
+        AlignedCopy aligned = new AlignedCopy(TemporaryDirectory.create(), terminal)) {
       ProtocolResource protocol = connected.protocol(name);
       String id = backup.contents().id();
       requireWanted(protocol.getSpec().path("restore").path(Restore.BACKUP).textValue(), id);
@@ -102,8 +107,8 @@ final class RestoreCommand implements Callable<Integer> {
     } catch (SocketException unreachable) {
       throw CommandException.failed(
           Causes.describe(unreachable)
-              + "; check the pods with kubectl dedalus status "
-              + name
+              + "; check the pods with "
+              + connected.command("dedalus status " + name)
               + ", and run this command again");
     } catch (IOException e) {
       throw CommandException.input(Causes.describe(e));

@@ -44,8 +44,11 @@ record RestorePlan(Cluster cluster, String name, Terminal terminal) {
     String active = current.getStatus().activePlan();
     if (active == null) {
       throw CommandException.input(
-          "%s has no active plan%s; see kubectl dedalus status %s"
-              .formatted(name, obstacle(current).map(why -> ": " + why).orElse(""), name));
+          "%s has no active plan%s; see %s"
+              .formatted(
+                  name,
+                  obstacle(current).map(why -> ": " + why).orElse(""),
+                  cluster.command("dedalus status " + name)));
     }
     return active;
   }
@@ -61,8 +64,8 @@ record RestorePlan(Cluster cluster, String name, Terminal terminal) {
                     needed,
                     "the operator did not start one within "
                         + WAIT_MAX.toMinutes()
-                        + " minutes; see kubectl dedalus status "
-                        + name)));
+                        + " minutes; see "
+                        + cluster.command("dedalus status " + name))));
   }
 
   /** The status gets the number of shards when the operator starts the plan's pods. */

@@ -50,7 +50,11 @@ public record Fetched(
   public Fetched withAssessment(Assessment assessed) {
     List<PodProblem> all =
         Stream.concat(
-                new GroupProblems(assessed, protocol.getMetadata().getName()).all(),
+                new GroupProblems(
+                        assessed,
+                        protocol.getMetadata().getNamespace(),
+                        protocol.getMetadata().getName())
+                    .all(),
                 problems.stream())
             .toList();
     return new Fetched(protocol, program, objects, plans, planConfigMaps, all, assessed);

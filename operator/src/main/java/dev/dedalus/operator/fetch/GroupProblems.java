@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes what an assessment has found, with at most one problem for each reason. */
-record GroupProblems(Assessment assessment, String protocol) {
+record GroupProblems(Assessment assessment, String namespace, String protocol) {
   /** The capacity of {@code spec.durability.acceptDataLoss}. */
   private static final int LOSS_IDS_MAX = 64;
 
@@ -31,9 +31,9 @@ record GroupProblems(Assessment assessment, String protocol) {
                     : Stream.empty()),
         claims ->
             ("the PersistentVolumeClaims %s are being deleted, and their data is lost as soon as"
-                    + " their pods stop. Save it now with kubectl dedalus backup %s -o FILE, and see"
+                    + " their pods stop. Save it now with kubectl dedalus backup %s -n %s -o FILE, and see"
                     + " docs/operate/failures.md#deleted-claims")
-                .formatted(claims, protocol));
+                .formatted(claims, protocol, namespace));
   }
 
   private Optional<PodProblem> lostData() {
@@ -67,9 +67,9 @@ record GroupProblems(Assessment assessment, String protocol) {
                         group.quorum())),
         groups ->
             ("%s. Delete no further volume. Put the lost volumes back, restore a backup, or for a"
-                    + " Raft service save the remaining data with kubectl dedalus backup %s -o FILE"
+                    + " Raft service save the remaining data with kubectl dedalus backup %s -n %s -o FILE"
                     + " --from-survivor; see docs/operate/failures.md#loss-of-a-quorum")
-                .formatted(groups, protocol));
+                .formatted(groups, protocol, namespace));
   }
 
   /** The loss of a single node is reported only together with its ID, which scripts read. */

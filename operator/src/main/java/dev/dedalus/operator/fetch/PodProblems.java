@@ -106,7 +106,8 @@ public final class PodProblems {
     if (!protocol.getSpec().path("restore").has("source")) {
       return "; send it with: kubectl dedalus restore "
           + protocol.getMetadata().getName()
-          + " FILE";
+          + " FILE -n "
+          + protocol.getMetadata().getNamespace();
     }
     Optional<RestoreStatus> status = Optional.ofNullable(protocol.getStatus().restore());
     return " from object storage"
@@ -156,6 +157,8 @@ public final class PodProblems {
         ? "; the pod has outdated settings, so if Kubernetes does not replace it, run kubectl"
             + " delete pod "
             + name(pod)
+            + " -n "
+            + pod.getMetadata().getNamespace()
         : "";
   }
 

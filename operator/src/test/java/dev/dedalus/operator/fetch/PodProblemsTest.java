@@ -95,9 +95,11 @@ class PodProblemsTest {
             .endStatus()
             .build();
     Pod pod = pod(set);
+    pod.getMetadata().setNamespace("shop");
     pod.getMetadata().getLabels().put(ObjectLabels.REVISION, "bad");
     assertTrue(
-        PodProblems.replacementHint(pod, List.of(set)).endsWith("delete pod durable-replica-0-0"));
+        PodProblems.replacementHint(pod, List.of(set))
+            .endsWith("delete pod durable-replica-0-0 -n shop"));
     pod.getMetadata().getLabels().put(ObjectLabels.REVISION, "good");
     assertEquals("", PodProblems.replacementHint(pod, List.of(set)));
   }

@@ -114,7 +114,7 @@ class DataSafetyTest {
             .condition(ConditionType.Degraded)
             .orElseThrow()
             .message()
-            .contains("kubectl dedalus backup"));
+            .matches(".*kubectl dedalus backup \\S+ -n test .*"));
 
     for (String edit : List.of(RESTART, "hibernated: true", "hibernated: false")) {
       cluster.edit(edit);
