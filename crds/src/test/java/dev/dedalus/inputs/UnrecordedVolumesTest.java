@@ -28,15 +28,22 @@ class UnrecordedVolumesTest {
       delimiter = '|',
       textBlock =
           """
-          chain | 4 | {name: put, share: 0.3, payloadBytes: 16}, {name: get, share: 0.7, payloadBytes: 16} | 005fee6569c7890fdb1258c845b06d91
-          kv | 12 | {name: put, share: 0.5, payloadBytes: 16}, {name: get, share: 0.5, payloadBytes: 16} | e02df0afcafd6210309fd1cc8c48a367
-          lock | 12 | {name: acquire, share: 0.4}, {name: renew, share: 0.2}, {name: release, share: 0.4} | f080adf85fb3c67fc8ee4087b277f88e
-          log | 12 | {name: append, share: 0.5, payloadBytes: 64}, {name: read, share: 0.5} | 0a0e81f45de326ba5aefcafff9ec4211
-          quorum-write | 8 | {name: put, share: 0.5, payloadBytes: 16}, {name: get, share: 0.5, payloadBytes: 16} | 1850ddb30e4c3e1badf57a0387988355
-          twopc | 8 | {name: deposit, share: 0.4, payloadBytes: 8}, {name: transfer, share: 0.4, payloadBytes: 8}, {name: balance, share: 0.2, payloadBytes: 8} | c354d530356eac4f4c642b2358d99acb
+          chain | 4 | 005fee6569c7890fdb1258c845b06d91 | \
+            {name: put, share: 0.3, payloadBytes: 16}, {name: get, share: 0.7, payloadBytes: 16}
+          kv | 12 | e02df0afcafd6210309fd1cc8c48a367 | \
+            {name: put, share: 0.5, payloadBytes: 16}, {name: get, share: 0.5, payloadBytes: 16}
+          lock | 12 | f080adf85fb3c67fc8ee4087b277f88e | \
+            {name: acquire, share: 0.4}, {name: renew, share: 0.2}, {name: release, share: 0.4}
+          log | 12 | 0a0e81f45de326ba5aefcafff9ec4211 | \
+            {name: append, share: 0.5, payloadBytes: 64}, {name: read, share: 0.5}
+          quorum-write | 8 | 1850ddb30e4c3e1badf57a0387988355 | \
+            {name: put, share: 0.5, payloadBytes: 16}, {name: get, share: 0.5, payloadBytes: 16}
+          twopc | 8 | c354d530356eac4f4c642b2358d99acb | \
+            {name: deposit, share: 0.4, payloadBytes: 8}, {name: transfer, share: 0.4, payloadBytes: 8}, \
+            {name: balance, share: 0.2, payloadBytes: 8}
           """)
   void theFirstRevisionPlansTheNodesOfRelease2(
-      String program, int pods, String requests, String nodesHash) {
+      String program, int pods, String nodesHash, String requests) {
     ReadResult reading =
         read(
             "program: {library: %s}, goals: {maxPods: %d}, workload: {requests: [%s]}"
