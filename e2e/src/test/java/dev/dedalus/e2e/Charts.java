@@ -1,6 +1,7 @@
 package dev.dedalus.e2e;
 
 import dev.dedalus.testcluster.TestCluster;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,9 +11,16 @@ final class Charts {
   static final String NAMESPACE = "dedalus";
 
   private final TestCluster cluster;
+  private final Path root;
 
   Charts(TestCluster cluster) {
+    this(cluster, Repository.ROOT);
+  }
+
+  /** The charts of another source tree. */
+  Charts(TestCluster cluster, Path root) {
     this.cluster = cluster;
+    this.root = root;
   }
 
   /** Installs everything of this build, and makes a namespace for a test's protocols. */
@@ -64,7 +72,7 @@ final class Charts {
     }
   }
 
-  private static String chart(String name) {
-    return Repository.ROOT.resolve("helm/" + name).toString();
+  private String chart(String name) {
+    return root.resolve("helm/" + name).toString();
   }
 }

@@ -7,6 +7,7 @@ import dev.dedalus.load.Load;
 import dev.dedalus.load.RetryingClient;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
@@ -16,6 +17,21 @@ final class NewKeys {
   private static final Duration WRITE_PAUSE = Duration.ofMillis(500);
 
   private final AtomicInteger count = new AtomicInteger();
+  private final boolean hasBuckets;
+
+  /** For {@code kv}, {@code raft}, and programs with the same {@code put} and {@code get}. */
+  NewKeys() {
+    this(false);
+  }
+
+  private NewKeys(boolean hasBuckets) {
+    this.hasBuckets = hasBuckets;
+  }
+
+  /** For {@code store}. Each key has a bucket of its own, so the keys spread over the shards. */
+  static NewKeys inBuckets() {
+    return new NewKeys(true);
+  }
 
   int count() {
     return count.get();
@@ -24,7 +40,12 @@ final class NewKeys {
   void write(RetryingClient http) throws Exception {
     LockSupport.parkNanos(WRITE_PAUSE.toNanos());
     int key = count.getAndIncrement();
-    JsonNode reply = http.ask("put", Map.of("key", "key" + key, "value", "value" + key));
+    Map<String, Object> fields = address(key);
+    fields.put("value", "value" + key);
+    if (hasBuckets) {
+      fields.put("ttl", 0);
+    }
+    JsonNode reply = http.ask("put", fields);
     assertEquals("stored", reply.path("reply").asText(), reply::toString);
   }
 
@@ -34,8 +55,16 @@ final class NewKeys {
         clients,
         count(),
         (_, key) -> {
-          JsonNode reply = http.ask("get", Map.of("key", "key" + key));
+          JsonNode reply = http.ask("get", address(key));
           assertEquals("value" + key, reply.at("/fields/value").asText(), reply::toString);
         });
+  }
+
+  private Map<String, Object> address(int key) {
+    Map<String, Object> fields = new TreeMap<>(Map.of("key", "key" + key));
+    if (hasBuckets) {
+      fields.put("bucket", "bucket" + key);
+    }
+    return fields;
   }
 }

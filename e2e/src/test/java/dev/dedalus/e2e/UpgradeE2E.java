@@ -1,0 +1,181 @@
+package dev.dedalus.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.dedalus.load.Load;
+import dev.dedalus.testcluster.Capability;
+import dev.dedalus.testcluster.NeedsCluster;
+import dev.dedalus.testcluster.TestCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Protocols that an earlier release has started, and an upgrade of only the two charts. */
+@Tag("slow-cluster-upgrades")
+@NeedsCluster(nodes = 3)
+class UpgradeE2E {
+  private static final String NAMESPACE = "upgrade";
+  private static final int KEYS_PER_STAGE = 10;
+
+  private final TestCluster cluster;
+  private final List<UpgradedStore> stores = new ArrayList<>();
+  private final List<Load> writers = new ArrayList<>();
+
+  UpgradeE2E(TestCluster cluster) {
+    cluster.require(Capability.NODE_NETWORK);
+    this.cluster = cluster;
+  }
+
+  @AfterEach
+  void deleteAll() {
+    try {
+      stopWriters();
+    } finally {
+      stores.forEach(UpgradedStore::close);
+      Namespaces.delete(cluster, NAMESPACE);
+    }
+  }
+
+  @Test
+  void runningProtocolsFollowUnderLoad() throws Exception {
+    Release.SIXTH.prepare(cluster, NAMESPACE);
+    UpgradedStore store = start("store", NewKeys.inBuckets());
+    UpgradedStore kv = start("kv", new NewKeys());
+    UpgradedStore gated = start("gated", new NewKeys());
+    UpgradedStore memory = start("memory", new NewKeys());
+    UpgradedStore relay = start("relay", new NewKeys());
+    List<UpgradedStore> durable = List.of(store, kv, gated, relay);
+    List<String> shards = shards(durable);
+    assertNotEquals("1", store.protocol.status("shards"));
+    assertTrue(gated.steps().contains("keyed-decoupling"), gated.steps());
+    String paxosPlan = kv.protocol.status("activePlan");
+    String inMemory = memory.planAndPods();
+    stores.forEach(one -> writers.add(one.startWriter()));
+    var _ = relay.http.ask("launch", Map.of("station", "even", "next", "odd"));
+    awaitWrites();
+
+    upgradeCharts();
+
+    for (UpgradedStore one : durable) {
+      one.awaitCurrent();
+    }
+    memory.awaitUpgrade("StateInMemory");
+    awaitWrites();
+    stopWriters();
+    stores.forEach(UpgradedStore::requireKeys);
+    long hop = requireOneVisitPerLap(relay);
+    relay.protocol.await("the next lap", () -> requireOneVisitPerLap(relay) > hop);
+    assertEquals(shards, shards(durable));
+    assertNotEquals(paxosPlan, kv.protocol.status("activePlan"));
+    assertTrue(gated.steps().contains("keyed-decoupling"), gated.steps());
+    assertEquals(inMemory, memory.planAndPods());
+    stores.forEach(one -> System.err.println(one.protocol.name() + ": " + one.http.summary()));
+  }
+
+  @Test
+  void aHibernatedProtocolAndRetainedVolumesFollow() throws Exception {
+    Release.SIXTH.prepare(cluster, NAMESPACE);
+    UpgradedStore hibernated = start("kv", new NewKeys());
+    hibernated.hibernate();
+    UpgradedStore retained = start("store", NewKeys.inBuckets());
+    List<String> shards = shards(stores);
+    retained.delete();
+
+    upgradeCharts();
+    hibernated.wake();
+    retained.create();
+
+    for (UpgradedStore one : stores) {
+      one.awaitReady();
+      writers.add(one.startWriter());
+    }
+    hibernated.awaitCurrent();
+    retained.awaitCurrent();
+    awaitWrites();
+    stopWriters();
+    stores.forEach(UpgradedStore::requireKeys);
+    assertEquals(shards, shards(stores));
+  }
+
+  @Test
+  void podsOfRelease5AreLeftAloneUntilTheirOwnerActs() throws Exception {
+    Release.SIXTH.require();
+    Release.FIFTH.prepare(cluster, NAMESPACE);
+    UpgradedStore follower = start("raft", new NewKeys());
+    UpgradedStore sleeper = start("relay", new NewKeys());
+    UpgradedStore memory = start("memory", new NewKeys());
+    List<String> before = stores.stream().map(UpgradedStore::planAndPods).toList();
+    stores.forEach(one -> writers.add(one.startWriter()));
+
+    upgradeCharts();
+    for (UpgradedStore one : stores) {
+      one.awaitUpgrade("PodsTooOld");
+      assertEquals("PodsTooOld", one.condition("Stalled", "reason"));
+    }
+    awaitWrites();
+    assertEquals(before, stores.stream().map(UpgradedStore::planAndPods).toList());
+    stores.forEach(one -> assertEquals(List.of(), one.http.failures()));
+
+    Release.SIXTH.install(cluster);
+    follower.protocol.patch("{\"plan\":{\"nodeImage\":\"Follow\"}}");
+    follower.awaitImage(Release.SIXTH.tag());
+    follower.awaitReady();
+    upgradeCharts();
+    follower.awaitCurrent();
+    awaitWrites();
+    stopWriters();
+    stores.forEach(UpgradedStore::requireKeys);
+    assertEquals(before.subList(1, 3), List.of(sleeper.planAndPods(), memory.planAndPods()));
+
+    sleeper.hibernate();
+    sleeper.wake();
+    memory.delete();
+    UpgradedStore recreated = start("memory", new NewKeys());
+    for (UpgradedStore one : List.of(sleeper, recreated)) {
+      one.awaitCurrent();
+      one.requireKeys();
+    }
+  }
+
+  /** Starts a protocol, and writes some keys. One protocol at a time leaves CPU for the probes. */
+  private UpgradedStore start(String name, NewKeys keys) throws Exception {
+    UpgradedStore store = new UpgradedStore(new KeyValues(cluster, NAMESPACE), name, keys);
+    stores.add(store);
+    store.awaitReady();
+    store.protocol.awaitTlsReason("MutualTls");
+    store.writeKeys();
+    return store;
+  }
+
+  private void upgradeCharts() {
+    Charts charts = new Charts(cluster);
+    charts.installResources();
+    charts.installOperator();
+  }
+
+  private void awaitWrites() {
+    writers.forEach(writer -> writer.awaitAnswers(KEYS_PER_STAGE));
+  }
+
+  private void stopWriters() {
+    writers.forEach(Load::stop);
+    writers.clear();
+  }
+
+  /** A message that is executed twice breaks the equation for good. Returns the latest hop. */
+  private static long requireOneVisitPerLap(UpgradedStore relay) throws Exception {
+    JsonNode station = relay.http.ask("look", Map.of("station", "even")).required("fields");
+    assertEquals(2 * station.required("visits").asLong(), station.required("hop").asLong());
+    return station.required("hop").asLong();
+  }
+
+  private static List<String> shards(List<UpgradedStore> stores) {
+    return stores.stream().map(store -> store.protocol.status("shards")).toList();
+  }
+}
