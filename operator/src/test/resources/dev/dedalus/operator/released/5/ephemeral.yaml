@@ -1,0 +1,7 @@
+apiVersion: dedalus.dev/v1alpha1
+kind: DedalusProtocol
+metadata: {name: store}
+spec:
+  program: {library: raft}
+  goals: {maxPods: 4}
+  durability: {mode: Ephemeral}
