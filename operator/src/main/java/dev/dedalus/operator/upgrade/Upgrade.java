@@ -264,6 +264,11 @@ public final class Upgrade {
       return new Wait(Reason.PodsTooOld, oldPods.get());
     }
     if (!isOutdated(plan) && !needsImage(plan) && !isRolling(plan)) {
+      // Only the full plan shows whether it is safe, and an adoption is about to store that.
+      if (!facts.fetched().hasConfigMap(plan)
+          && !InputsHash.revision(plan).equals(LibraryRevision.LATEST)) {
+        return new Wait(Reason.UpgradeQueued, "the upgrade waits for the stored plan to start");
+      }
       String image = plan.getSpec().current().nodeImage();
       return new Wait(
           Reason.Current,
