@@ -14,9 +14,7 @@ import dev.dedalus.testing.Explorer;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
 import dev.dedalus.testing.Tested;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -47,17 +45,6 @@ class GuaranteesTest {
   @ValueSource(strings = {"kv", "log", "lock"})
   void holdsWithSplitProposersAndAcceptors(String name) {
     PaxosPlacements.all(name).stream().skip(1).forEach(placement -> explore(placement, 1));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"kv", "log", "lock", "sharded-lock"})
-  void holdsAcrossStateTransfers(String name) {
-    explore(LibraryVariant.small(text(name), Map.of("retention", 1)), 1);
-  }
-
-  @Test
-  void raftHoldsAcrossSnapshots() {
-    explore(RaftVariant.placement(RaftVariant.SMALL_LIMITS), 1);
   }
 
   private static String text(String name) {

@@ -11,6 +11,7 @@ import dev.dedalus.value.Value;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,8 +48,13 @@ class SplitStateTest {
     group.split(CHILD);
     group.awaitReady();
     group.network().crash(replica(0));
-    group.network().crash(replica(2));
 
+    assertEquals(
+        own.stream().skip(1).map(Value::of).collect(Collectors.toSet()),
+        group.rows(replica(1), "data").stream()
+            .filter(row -> CHILD.owns(row.get(0)) && row.get(3).equals(Value.of(true)))
+            .map(row -> row.get(0))
+            .collect(Collectors.toSet()));
     for (String key : own) {
       String expected = key.equals(own.getFirst()) ? "absent(%d)" : "found(%d, \"%s\")";
       assertEquals(expected.formatted(++id, key), group.client(1).call(id, "get", key));

@@ -52,7 +52,10 @@ class LibrarySearchTest {
   private static TestResult search(Placement placement) {
     return Explorer.explore(
         placement,
-        Checker.tests(placement.program()).getLast(),
+        Checker.tests(placement.program()).stream()
+            .filter(test -> test.clients().isPresent())
+            .toList()
+            .getLast(),
         new Explorer.Options(1, RUNS, true),
         new AllCores());
   }

@@ -7,7 +7,10 @@ import dev.dedalus.library.RaftVariant;
 import dev.dedalus.placement.Placement;
 import java.util.Map;
 
-/** Variants of the library's programs whose last test is meant for a fault search. */
+/**
+ * Variants of the library's programs whose last test with generated clients is meant for a fault
+ * search.
+ */
 final class LibrarySearches {
   /** The own tests of these services have too few writes to exceed any retention. */
   private static final Map<String, String> WRITES =
