@@ -296,11 +296,12 @@ public final class PlanSelector {
     PlanContent next = wanted.getSpec().plan();
     Optional<String> split = source.flatMap(now -> RecordedState.split(now, next));
     Optional<String> warning = source.flatMap(now -> RecordedState.ruleWarning(now, next));
-    return "approval of plan %s%s: run kubectl dedalus approve %s%s"
+    return "approval of plan %s%s: run kubectl dedalus approve %s -n %s%s"
         .formatted(
             name(wanted),
             split.map(", which "::concat).orElse(""),
             wanted.getSpec().protocol(),
+            wanted.getMetadata().getNamespace(),
             warning.map("; warning: "::concat).orElse(""));
   }
 
