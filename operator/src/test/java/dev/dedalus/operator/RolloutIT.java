@@ -204,7 +204,8 @@ class RolloutIT {
     report(
         pod,
         """
-        {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "0/1 nodes are available: 1 %s."}
+        {"type": "PodScheduled", "status": "False", "reason": "Unschedulable",
+          "message": "0/1 nodes are available: 1 %s."}
         """
             .formatted(cause));
   }

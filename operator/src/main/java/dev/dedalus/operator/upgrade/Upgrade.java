@@ -24,8 +24,8 @@ import java.util.function.Function;
  * operator's node image, and then a live migration if the plan is outdated. A plan is outdated if
  * it is unsafe, or if the operator's library gives its spec another program.
  *
- * <p>The stored plan keeps running while a step waits or is impossible. Call the public methods in
- * the order of their declaration.
+ * <p>The stored plan keeps running while a step waits or is impossible. Call the instance methods
+ * in the order of their declaration.
  */
 public final class Upgrade {
   private final UpgradeFacts facts;
@@ -43,7 +43,8 @@ public final class Upgrade {
     this.validated = OldPods.screen(facts, validated).orElse(validated);
   }
 
-  static boolean hasReason(ProtocolStatus status, Reason reason) {
+  /** Whether a status gives this reason for the condition {@code UpToDate}. */
+  public static boolean hasReason(ProtocolStatus status, Reason reason) {
     return status
         .condition(ConditionType.UpToDate)
         .filter(condition -> condition.reason().equals(reason.name()))
@@ -184,7 +185,8 @@ public final class Upgrade {
       return Optional.of(
           new Wait(
               Reason.StateInMemory,
-              "a restart would lose the state of %s, so the nodes keep their image and their pod settings. To accept the loss, run %s"
+              ("a restart would lose the state of %s, so the nodes keep their image and their pod"
+                      + " settings. To accept the loss, run %s")
                   .formatted(components, facts.request())));
     }
     return turn(plan);
@@ -305,7 +307,8 @@ public final class Upgrade {
         .map(pod ->
             new Wait(
                 Reason.UpgradeHalted,
-                "%s has not been ready for %d minutes of the upgrade to %s, so no other protocol starts its upgrade. Repair the pod, or pause this protocol"
+                ("%s has not been ready for %d minutes of the upgrade to %s, so no other"
+                        + " protocol starts its upgrade. Repair the pod, or pause this protocol")
                     .formatted(pod, UpgradeFacts.UNREADY_MAX.toMinutes(), target)))
         .or(() -> facts.obstacle().filter(_ -> facts.isServing(plan)).flatMap(Upgrade::blocked))
         .orElse(new Wait(Reason.Upgrading, "upgrading to " + target));

@@ -81,12 +81,12 @@ public final class DataStates {
     }
     boolean isReady = pod.filter(Readiness::isPodReady).isPresent();
     boolean hadData = isInitialized || record.hasStarted(member);
-    if (!hadData || (!isDeleted && answer.filter(TotalLoss::guardsItself).isPresent())) {
-      return new DataState.Intact();
-    }
     Optional<String> total = TotalLoss.id(record, member);
-    if (total.isPresent()) {
+    if (hadData && total.isPresent()) {
       return new DataState.Lost(total.filter(_ -> isReady), record.isAccepted(total.get()));
+    }
+    if (!hadData || (!isDeleted && answer.filter(DataStates::guardsItself).isPresent())) {
+      return new DataState.Intact();
     }
     boolean isReplaced =
         claim
@@ -96,6 +96,14 @@ public final class DataStates {
     return isDeleted || isReplaced
         ? new DataState.Lost(Optional.empty(), false)
         : new DataState.Intact();
+  }
+
+  /** Whether a node waits for a decision by itself, so that its own report is enough. */
+  private static boolean guardsItself(PodAnswer answer) {
+    return answer
+        .storage()
+        .filter(disk -> answer.reportsConnections() || disk.state() == StorageStatus.State.LOST)
+        .isPresent();
   }
 
   /** Kubernetes delays the deletion of a claim only for a pod that has a host. */

@@ -13,6 +13,7 @@ import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.PodProblem;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.poll.PodAnswers;
+import dev.dedalus.operator.upgrade.Upgrade;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -135,7 +136,11 @@ public final class ProtocolVolumes {
     boolean allReady = sets.stream().allMatch(set -> StatefulSetState.of(set).isSettled());
     DiskReports reports = new DiskReports(api.claims(), pods, answers, volumes);
     // This comes first, because the record of a new claim erases the evidence.
-    api.update(volumes, new TotalLoss(fetched.assessment(), pods, answers)::update);
+    TotalLoss loss =
+        new TotalLoss(
+            fetched.assessment(),
+            Upgrade.hasReason(fetched.protocol().getStatus(), Reason.PodsTooOld));
+    api.update(volumes, stored -> loss.update(stored, answers.now()));
     List<PodProblem> problems = new ArrayList<>(recordDisks(reports, record.get(), allReady));
     problems.addAll(reports.exceededQuotas());
     problems.addAll(UnboundClaims.of(api, fetched, answers.now()));

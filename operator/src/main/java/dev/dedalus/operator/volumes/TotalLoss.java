@@ -1,27 +1,24 @@
 package dev.dedalus.operator.volumes;
 
-import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.operator.build.NodePod;
-import dev.dedalus.operator.poll.PodAnswer;
-import dev.dedalus.operator.poll.PodAnswers;
 import dev.dedalus.operator.replicas.Assessment;
 import dev.dedalus.operator.replicas.Contact;
 import dev.dedalus.operator.replicas.DataState;
 import dev.dedalus.operator.replicas.ReplicaGroup;
 import dev.dedalus.value.Sha256;
-import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers in the volume record that all members of a group have been without their data at the
- * same time. The nodes of an earlier image then found an empty group and report it as intact, so
- * only this entry keeps the loss in the status until a user accepts it.
+ * same time. Nodes from before 0.6.0 then found an empty group, which every later image reports as
+ * intact. Only this entry keeps the loss in the status until a user accepts it.
+ *
+ * @param hasOldPods whether the pods are from before 0.6.0; later ones wait for a decision
  */
-record TotalLoss(Assessment assessment, List<Pod> pods, PodAnswers answers) {
+record TotalLoss(Assessment assessment, boolean hasOldPods) {
   private static final int ID_BYTES = 6;
 
   /** The ID of the loss that a node's group has suffered. */
@@ -29,32 +26,16 @@ record TotalLoss(Assessment assessment, List<Pod> pods, PodAnswers answers) {
     return record.get(key(member.node()));
   }
 
-  /** Whether a node waits for a decision by itself, so that its own report is enough. */
-  static boolean guardsItself(PodAnswer answer) {
-    return answer
-        .storage()
-        .filter(disk -> answer.reportsConnections() || disk.state() == StorageStatus.State.LOST)
-        .isPresent();
-  }
-
   private static String key(String node) {
     return "total-loss." + node;
   }
 
-  /** Adds the new losses, and removes those that need no entry any more. */
-  VolumeRecord update(VolumeRecord record) {
-    Set<String> guarded =
-        pods.stream()
-            .filter(pod -> answers.current(pod).filter(TotalLoss::guardsItself).isPresent())
-            .map(pod -> pod.getMetadata().getName())
-            .collect(Collectors.toSet());
+  /** Adds the new losses, and removes the accepted ones once their nodes run. */
+  VolumeRecord update(VolumeRecord record, Instant now) {
     VolumeRecord updated = record;
     for (ReplicaGroup group : assessment.groups()) {
       List<NodePod> durable = group.pods().filter(pod -> pod.part().hasLogs()).toList();
-      String id =
-          durable.isEmpty() || durable.stream().anyMatch(pod -> guarded.contains(pod.pod()))
-              ? null
-              : next(record, group, durable.getFirst().node());
+      String id = durable.isEmpty() ? null : next(record, group, durable.getFirst().node(), now);
       for (NodePod pod : durable) {
         updated = updated.has(key(pod.node()), id) ? updated : updated.with(key(pod.node()), id);
       }
@@ -62,7 +43,7 @@ record TotalLoss(Assessment assessment, List<Pod> pods, PodAnswers answers) {
     return updated;
   }
 
-  private @Nullable String next(VolumeRecord record, ReplicaGroup group, String node) {
+  private @Nullable String next(VolumeRecord record, ReplicaGroup group, String node, Instant now) {
     Optional<String> known = record.get(key(node));
     if (known.isPresent()) {
       boolean isOver =
@@ -71,11 +52,12 @@ record TotalLoss(Assessment assessment, List<Pod> pods, PodAnswers answers) {
       return isOver ? null : known.get();
     }
     boolean isNew =
-        assessment.copies(group) == 0
+        hasOldPods
+            && assessment.copies(group) == 0
             && group
                 .pods()
                 .flatMap(pod -> assessment.loss(pod).stream())
                 .noneMatch(DataState.Lost::isAccepted);
-    return isNew ? Sha256.hex(record.name() + "/" + node + "/" + answers.now(), ID_BYTES) : null;
+    return isNew ? Sha256.hex(record.name() + "/" + node + "/" + now, ID_BYTES) : null;
   }
 }

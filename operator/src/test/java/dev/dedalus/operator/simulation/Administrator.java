@@ -56,20 +56,18 @@ final class Administrator {
 
   final List<String> history = new ArrayList<>();
   private final SplittableRandom random;
-  private final boolean hasEarlierImage;
   private final SimulatedCluster cluster;
   private final Set<Class<?>> deletedKinds = new HashSet<>();
 
   Administrator(long seed) {
     random = new SplittableRandom(seed);
-    hasEarlierImage = random.nextInt(4) == 0;
     String fields =
         "{durability: {whenDeleted: %s}, goals: {maxPods: %s}}"
             .formatted(
                 pick(List.of("Delete", "Retain")),
                 random.nextInt(5) == 0 ? ShardedStore.LARGE : ShardedStore.SMALL);
-    history.add(fields + (hasEarlierImage ? " with an earlier image" : ""));
-    cluster = new SimulatedCluster(hasEarlierImage, fields);
+    history.add(fields);
+    cluster = new SimulatedCluster(fields);
   }
 
   /** Acts, and then undoes what can be undone. Unless data is gone, the protocol must recover. */
@@ -125,20 +123,14 @@ final class Administrator {
     }
   }
 
-  /** An earlier image starts empty if its volume record is missing. */
   private void runWithoutOperator() {
-    if (!hasEarlierImage) {
-      history.add("run three steps without the operator");
-      IntStream.range(0, 3).forEach(_ -> cluster.runWithoutOperator());
-    }
+    history.add("run three steps without the operator");
+    IntStream.range(0, 3).forEach(_ -> cluster.runWithoutOperator());
   }
 
-  /** With an earlier image, the operator cannot see a partition. */
   private void changeNetwork() {
     cluster.servers.isolated.clear();
-    IntStream.range(0, 3)
-        .filter(_ -> random.nextBoolean() && !hasEarlierImage)
-        .forEach(cluster::isolate);
+    IntStream.range(0, 3).filter(_ -> random.nextBoolean()).forEach(cluster::isolate);
     history.add("isolate hosts " + cluster.servers.isolated.keySet());
   }
 

@@ -21,7 +21,6 @@ class AutoscaledClusterTest {
   private static SimulatedCluster saturated(int maxPods, String nodeCpu, String routerCpu) {
     SimulatedCluster cluster =
         new SimulatedCluster(
-            false,
             """
             goals: {maxPods: null, autoscale: {minPods: 4, maxPods: %d}}
             pods: {resources: {limits: {cpu: %s}}}

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** The status and voluntary restarts under network partitions and updates. */
 @Tag("tier-2")
 class AvailabilityTest {
-  private final SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+  private final SimulatedCluster cluster = new SimulatedCluster("{}");
 
   @Test
   void onlyTheIsolatedServerRestartsOrIsEvicted() {
@@ -92,14 +92,16 @@ class AvailabilityTest {
   @Test
   void theStatusNamesFallbacksAndIgnoredLabels() {
     assertEquals("all 4 pods are ready", cluster.awaitReason(ConditionType.Ready, Reason.AllReady));
-    SimulatedCluster earlier =
+    SimulatedCluster silent =
         new SimulatedCluster(
-            true,
-            "pods: {podTemplate: {labels: {app.kubernetes.io/name: shop, app.kubernetes.io/instance: store}}}");
+            Release.SILENT,
+            ShardedStore.withPods(ShardedStore.SMALL)
+                + ", tls: {peers: Disabled},"
+                + " pods: {podTemplate: {labels: {app.kubernetes.io/name: shop, app.kubernetes.io/instance: store}}}");
     assertTrue(
-        earlier.awaitReason(ConditionType.Ready, Reason.AllReady).contains("access to port 9400"));
+        silent.awaitReason(ConditionType.Ready, Reason.AllReady).contains("access to port 9400"));
     assertTrue(
-        earlier
+        silent
             .awaitReason(ConditionType.PlanAccepted, Reason.Certified)
             .contains("sets app.kubernetes.io/name itself"));
   }

@@ -168,7 +168,7 @@ class BadChangesTest {
   }
 
   private static void check(Change change, boolean hasPodDown) {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     JsonNode original = cluster.protocol().getSpec();
     if (hasPodDown) {
       cluster.servers.crashed.add(SimulatedCluster.SERVERS + "1-0");

@@ -14,6 +14,7 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.ShardedStore;
 import dev.dedalus.operator.volumes.DeploymentIdentity;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -50,11 +51,33 @@ class DataSafetyTest {
     cluster.run(5);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void theLossOfAllDisksStallsUntilItIsAccepted(boolean hasEarlierImage) {
-    SimulatedCluster cluster = new SimulatedCluster(hasEarlierImage, "{}");
+  @Test
+  void theLossOfAllDisksStallsUntilItIsAccepted() {
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     loseDisks(cluster, SERVERS);
+    acceptLoss(cluster);
+  }
+
+  @Test
+  void aLossThatOldPodsHaveHiddenStallsAfterTheirUpgrade() {
+    SimulatedCluster cluster =
+        new SimulatedCluster(
+            Release.SIXTH, ShardedStore.withPods(ShardedStore.SMALL) + ", tls: {peers: Disabled}");
+    cluster.servers.isFifthRelease = Release.SIXTH::runs;
+    cluster.install(Release.CURRENT);
+    cluster.awaitReason(ConditionType.Stalled, Reason.PodsTooOld);
+    loseDisks(cluster, SERVERS);
+    cluster.runAMinute();
+    cluster.awaitReason(ConditionType.Degraded, Reason.DataLost);
+    assertTrue(cluster.store.list(Pod.class).stream().allMatch(Release.SIXTH::runs));
+
+    cluster.edit("hibernated: true");
+    cluster.awaitReason(ConditionType.Hibernated, Reason.Hibernated);
+    cluster.edit("hibernated: false");
+    acceptLoss(cluster);
+  }
+
+  private static void acceptLoss(SimulatedCluster cluster) {
     cluster.runAMinute();
     String message = cluster.awaitReason(ConditionType.Stalled, Reason.DataLost);
 
@@ -70,7 +93,7 @@ class DataSafetyTest {
 
   @Test
   void oneLostDiskRecoversAndTwoAreALostQuorum() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     loseDisks(cluster, SERVERS + 0);
     cluster.awaitReady();
     loseDisks(cluster, SERVERS + 1);
@@ -82,7 +105,7 @@ class DataSafetyTest {
 
   @Test
   void volumesGoWithTheProtocolAndNotWithItsStatefulSets() {
-    SimulatedCluster cluster = new SimulatedCluster(false, DELETE);
+    SimulatedCluster cluster = new SimulatedCluster(DELETE);
     List<String> claims = cluster.uids(PersistentVolumeClaim.class, SERVERS);
     cluster.delete(StatefulSet.class, "");
     cluster.awaitReady();
@@ -94,7 +117,7 @@ class DataSafetyTest {
   @ParameterizedTest
   @ValueSource(strings = {"hibernated: true", "paused: true", "parameters: {unknown: 1}"})
   void retainAlwaysApplies(String state) {
-    SimulatedCluster cluster = new SimulatedCluster(false, DELETE);
+    SimulatedCluster cluster = new SimulatedCluster(DELETE);
     cluster.edit(state);
     cluster.run(4);
     cluster.edit("durability: {whenDeleted: Retain}");
@@ -105,7 +128,7 @@ class DataSafetyTest {
 
   @Test
   void noPodStopsWhileItsClaimIsTerminatingAndAMigrationSavesTheData() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     List<String> pods = cluster.uids(Pod.class, SERVERS);
     cluster.delete(PersistentVolumeClaim.class, SERVERS);
     cluster.reconcile();
@@ -130,7 +153,7 @@ class DataSafetyTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void anUpdateThatTheControllerHasNotSeenPausesForADeletedClaim(boolean deletesPlan) {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     cluster.edit(RESTART);
     cluster.reconcile();
     List<String> pods = cluster.uids(Pod.class, SERVERS);
@@ -144,7 +167,7 @@ class DataSafetyTest {
 
   @Test
   void aRollingUpdatePausesBetweenPartitions() {
-    SimulatedCluster cluster = new SimulatedCluster(false, GROW);
+    SimulatedCluster cluster = new SimulatedCluster(GROW);
     List<String> last = cluster.uids(Pod.class, SERVERS + "0-0");
     cluster.edit(RESTART);
     cluster.run(1);
@@ -155,7 +178,7 @@ class DataSafetyTest {
 
   @Test
   void aMigrationProtectsItsCopyAndCommitsOnlyToLastingVolumes() {
-    SimulatedCluster cluster = new SimulatedCluster(false, DELETE);
+    SimulatedCluster cluster = new SimulatedCluster(DELETE);
     List<String> old = cluster.uids(PersistentVolumeClaim.class, SERVERS);
     cluster.edit(GROW);
     cluster.await(() -> !cluster.uids(PodDisruptionBudget.class, "loading").isEmpty());
@@ -175,7 +198,7 @@ class DataSafetyTest {
 
   @Test
   void aDeletedVolumeRecordHidesNoLoss() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     cluster.edit("hibernated: true");
     cluster.awaitReason(ConditionType.Hibernated, Reason.Hibernated);
     cluster.delete(ConfigMap.class, "");
@@ -191,7 +214,7 @@ class DataSafetyTest {
 
   @Test
   void noNodeStartsEmptyWhileBothItsRecordAndTheOperatorAreMissing() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     cluster.delete(ConfigMap.class, "-data-");
     loseDisks(cluster, SERVERS);
     for (int step = 0; step < 5; step++) {
@@ -203,7 +226,7 @@ class DataSafetyTest {
 
   @Test
   void theOldVolumesStayIfTheNewOnesAreLostJustAfterTheCommit() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     List<String> old = cluster.uids(PersistentVolumeClaim.class, SERVERS);
     String plan = cluster.protocol().getStatus().activePlan();
     cluster.edit(GROW);
@@ -224,7 +247,7 @@ class DataSafetyTest {
 
   @Test
   void aDeletedPlanReleasesNoHeldRestart() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     List<String> pods = cluster.uids(Pod.class, SERVERS);
     cluster.delete(PersistentVolumeClaim.class, SERVERS);
     cluster.edit(RESTART);
@@ -236,7 +259,7 @@ class DataSafetyTest {
 
   @Test
   void aMountedClaimThatTheOperatorCannotSeeIsNoLoss() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     cluster.store.remove(cluster.claims().getFirst());
     cluster.reconcile();
     assertTrue(cluster.condition(ConditionType.Ready).isPresent());
@@ -244,7 +267,7 @@ class DataSafetyTest {
 
   @Test
   void theIdentityStaysWithTheData() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     JsonNode spec = cluster.protocol().getSpec();
     Set<String> first = Set.of(cluster.protocol().getMetadata().getUid());
     for (Class<? extends HasMetadata> deleted :
@@ -261,7 +284,7 @@ class DataSafetyTest {
 
   @Test
   void theClaimsOfAnEarlierOperatorGetTheIdentity() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("metadata").putObject("annotations").putNull(DeploymentIdentity.ANNOTATION);
     cluster.claims().forEach(claim -> cluster.store.merge(claim, patch));
@@ -276,7 +299,7 @@ class DataSafetyTest {
   @ParameterizedTest
   @CsvSource({"Not_An_Id, lowercase letters", "another, ready pods belong to deployment"})
   void aWrongIdentityRestartsNoPodAndIsNotRecorded(String identity, String cause) {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     Set<String> own = identities(cluster);
     List<String> pods = cluster.uids(Pod.class, "");
     annotate(cluster, identity);
@@ -292,7 +315,7 @@ class DataSafetyTest {
 
   @Test
   void theAnnotationSetsTheIdentityOfStoppedPods() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     cluster.edit("hibernated: true");
     cluster.await(() -> cluster.uids(Pod.class, "").isEmpty());
     annotate(cluster, "another");

@@ -37,7 +37,7 @@ class PausedMigrationTest {
   }
 
   private static SimulatedCluster growing() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     cluster.edit(SimulatedCluster.GROW);
     return cluster;
   }

@@ -21,7 +21,6 @@ import java.util.function.UnaryOperator;
  */
 record Release(String image, ProgramChecks checks, PlanSearch search, int concurrentUpgrades) {
   static final Release CURRENT = of(Samples.IMAGE);
-  static final Release FIFTH = of("node:0.5.0");
   static final Release SIXTH = of("node:0.6.0");
   static final Release LATER = of("node:99.0.0");
   static final Release SILENT = of("node:silent");
@@ -78,14 +77,14 @@ record Release(String image, ProgramChecks checks, PlanSearch search, int concur
     Optional<Version> version =
         LATER.runs(pod)
             ? Optional.of(Version.parse("99.0.0"))
-            : status.version().filter(_ -> !FIFTH.runs(pod) && !SIXTH.runs(pod));
+            : status.version().filter(_ -> !SIXTH.runs(pod));
     return Optional.of(
             new ProgressStatus(
                 status.state(),
                 status.message(),
                 status.cause(),
                 status.lossId(),
-                status.unreachable().filter(_ -> !FIFTH.runs(pod)),
+                status.unreachable(),
                 status.stalledChannels(),
                 version))
         .filter(_ -> !SILENT.runs(pod));

@@ -26,7 +26,7 @@ class SafeUpdatesTest {
 
   @Test
   void aRefusedSpecIsRepairedAndWokenWithTheSettingsInForce() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     List<Object> templates = templates(cluster);
     cluster.edit(REFUSED);
     cluster.awaitReason(ConditionType.Stalled, Reason.GoalUnreachable);
@@ -46,8 +46,7 @@ class SafeUpdatesTest {
 
   @Test
   void anUpgradeRollsOnlyItsImageAndOnlyIfTheNamespaceAdmitsThePods() {
-    SimulatedCluster cluster =
-        new SimulatedCluster(false, "pods: {resources: {limits: {memory: 2Gi}}}");
+    SimulatedCluster cluster = new SimulatedCluster("pods: {resources: {limits: {memory: 2Gi}}}");
     List<String> pods = cluster.uids(Pod.class, "");
     cluster.mustServe = true;
     cluster.restrictions.hasLimitRange = true;
@@ -73,8 +72,7 @@ class SafeUpdatesTest {
     }
     String template = "{podTemplate: {annotations: {" + annotations + "}}}";
     SimulatedCluster cluster =
-        new SimulatedCluster(
-            false, "{pods: %s, components: {store: %s}}".formatted(template, template));
+        new SimulatedCluster("{pods: %s, components: {store: %s}}".formatted(template, template));
     List<Object> templates = templates(cluster);
 
     cluster.edit(REFUSED);
@@ -94,7 +92,7 @@ class SafeUpdatesTest {
 
   @Test
   void theLastReadyRouterWaitsForTheOtherWhichIsUpdatedFirst() {
-    SimulatedCluster cluster = new SimulatedCluster(false, TWO_ROUTERS);
+    SimulatedCluster cluster = new SimulatedCluster(TWO_ROUTERS);
     cluster.mustServe = true;
     cluster.restrictions.isCordoned = true;
     assertTrue(cluster.controllers.evict(cluster.pod("store-router-0")));
@@ -117,7 +115,7 @@ class SafeUpdatesTest {
 
   @Test
   void aLoneRouterStopsOnlyIfThatMakesRoom() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     List<String> router = cluster.uids(Pod.class, "router-0");
     cluster.mustServe = true;
     cluster.restrictions.isCordoned = true;
@@ -143,8 +141,7 @@ class SafeUpdatesTest {
 
   @Test
   void aRefusalIsQuotedOnlyWhileItHolds() {
-    SimulatedCluster cluster =
-        new SimulatedCluster(false, "pods: {resources: {limits: {memory: 2Gi}}}");
+    SimulatedCluster cluster = new SimulatedCluster("pods: {resources: {limits: {memory: 2Gi}}}");
     cluster.restrictions.hasLimitRange = true;
     cluster.delete(Pod.class, "router");
     assertTrue(
@@ -163,7 +160,7 @@ class SafeUpdatesTest {
 
   @Test
   void aRecreateDeletesNothingIfTheNewPodsAreRefused() {
-    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    SimulatedCluster cluster = new SimulatedCluster("{}");
     cluster.mustServe = true;
     cluster.restrictions.hasLimitRange = true;
     cluster.edit(
@@ -176,7 +173,7 @@ class SafeUpdatesTest {
 
   @Test
   void aPodThatIsDeletedDuringAPauseReturnsWithTheNewTemplate() {
-    SimulatedCluster cluster = new SimulatedCluster(false, GROW);
+    SimulatedCluster cluster = new SimulatedCluster(GROW);
     String last = SERVERS + "0-" + (cluster.uids(Pod.class, SERVERS + "0-").size() - 1);
     cluster.edit(RESTART);
     cluster.await(() -> cluster.store.find(Pod.class, last).isEmpty());

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -46,11 +47,15 @@ final class Servers implements StateTransfer {
   /** The names of the pods whose process does not run. */
   final Set<String> crashed = new HashSet<>();
 
+  /**
+   * The pods that act like 0.5.0: they report less, and found an empty group after a total loss.
+   */
+  Predicate<Pod> isFifthRelease = _ -> false;
+
   long memoryNeededBytes;
 
   private final ObjectStore store;
   private final InstantSource clock;
-  private final boolean hasEarlierImage;
   private final Map<String, Disk> disksByClaimUid = new HashMap<>();
   private final Set<String> releasedPlans = new HashSet<>();
   private String prepared = "";
@@ -61,11 +66,9 @@ final class Servers implements StateTransfer {
     long write;
   }
 
-  /** An earlier image reports no connections, and founds an empty group after a total loss. */
-  Servers(ObjectStore store, InstantSource clock, boolean hasEarlierImage) {
+  Servers(ObjectStore store, InstantSource clock) {
     this.store = store;
     this.clock = clock;
-    this.hasEarlierImage = hasEarlierImage;
   }
 
   /** Starts pods, replicates, and acknowledges a write if the service can. */
@@ -147,7 +150,7 @@ final class Servers implements StateTransfer {
   }
 
   private boolean awaitsRecord(Pod pod) {
-    return !hasEarlierImage
+    return !isFifthRelease.test(pod)
         && pod.getSpec().getContainers().getFirst().getEnv().stream()
             .filter(variable -> variable.getName().equals(StorageRecords.REQUIRED_VARIABLE))
             .anyMatch(variable -> !hasRecord(pod, variable.getValue()));
@@ -164,7 +167,7 @@ final class Servers implements StateTransfer {
             && connected.stream()
                 .allMatch(pod ->
                     disk(pod).orElseThrow().state == StorageStatus.State.RECOVERING
-                        && (hasEarlierImage
+                        && (isFifthRelease.test(pod)
                             || hasRecord(pod, StorageRecords.accepted(lossId(pod)))));
     if (founds || voters(group).size() >= QUORUM) {
       long latest = latest(group);
@@ -241,7 +244,7 @@ final class Servers implements StateTransfer {
                         Duration.between(since, clock.instant()).toSeconds(),
                         Math::max)));
     return Optional.of(
-            hasEarlierImage
+            isFifthRelease.test(pod)
                 ? ProgressStatus.RUNNING
                 : ProgressStatus.RUNNING.withUnreachable(unreachable))
         .filter(_ -> isRunning(pod))

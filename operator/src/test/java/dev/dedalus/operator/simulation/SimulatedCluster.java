@@ -102,8 +102,8 @@ final class SimulatedCluster {
   private boolean hasHadPlan;
 
   /** Creates the protocol with further fields in its spec, and waits until it has data. */
-  SimulatedCluster(boolean hasEarlierImage, String fields) {
-    servers = new Servers(store, clock, hasEarlierImage);
+  SimulatedCluster(String fields) {
+    servers = new Servers(store, clock);
     startOperator();
     create(yaml("{" + ShardedStore.withPods(ShardedStore.SMALL) + "}"));
     // Certificates would take most of the time.
@@ -114,7 +114,7 @@ final class SimulatedCluster {
 
   /** Creates the protocol with these fields under an operator of any release. */
   SimulatedCluster(Release release, String spec) {
-    servers = new Servers(store, clock, false);
+    servers = new Servers(store, clock);
     install(release);
     create(yaml("{" + spec + "}"));
     awaitReady();

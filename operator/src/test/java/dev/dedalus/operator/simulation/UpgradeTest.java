@@ -229,10 +229,7 @@ class UpgradeTest {
   @Test
   void podsOfTheFifthReleaseAreLeftAloneUntilTheyHibernate() {
     deploy(Release.SIXTH, 5, STORE);
-    cluster
-        .store
-        .list(Pod.class)
-        .forEach(pod -> pod.getSpec().getContainers().getFirst().setImage(Release.FIFTH.image()));
+    cluster.servers.isFifthRelease = Release.SIXTH::runs;
     cluster.install(Release.CURRENT);
     cluster.edit(SimulatedCluster.RESTART);
     request(Release.CURRENT);
