@@ -324,23 +324,34 @@ class ReleasedDataIT {
   }
 
   private static void requireEveryKey(Running running, Recording recording) {
+    if (recording.program().equals("twopc")) {
+      // In 5/twopc-1, a participant has yet to learn the last decision, so its account is busy.
+      running
+          .command()
+          .await(
+              () -> readAll(running, recording).stream().noneMatch(reply -> reply.contains("busy")),
+              "the last decision");
+    }
+    List<String> replies = readAll(running, recording);
+    for (int key = 0; key < recording.keys(); key++) {
+      String reply = replies.get(key);
+      assertTrue(reply.contains(recording.read(key).expected()), key + ": " + reply);
+    }
+  }
+
+  private static List<String> readAll(Running running, Recording recording) {
     try (HttpClient client = HttpClient.newHttpClient()) {
-      List<String> replies =
-          IntStream.range(0, recording.keys())
-              .mapToObj(key -> request(running, recording.read(key), key))
-              .gather(
-                  Gatherers.mapConcurrent(
-                      32,
-                      request ->
-                          client
-                              .sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                              .join()
-                              .body()))
-              .toList();
-      for (int key = 0; key < recording.keys(); key++) {
-        String reply = replies.get(key);
-        assertTrue(reply.contains(recording.read(key).expected()), key + ": " + reply);
-      }
+      return IntStream.range(0, recording.keys())
+          .mapToObj(key -> request(running, recording.read(key), key))
+          .gather(
+              Gatherers.mapConcurrent(
+                  32,
+                  request ->
+                      client
+                          .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                          .join()
+                          .body()))
+          .toList();
     }
   }
 
