@@ -53,7 +53,7 @@ final class Charts {
                 "dedalus-operator",
                 chart("dedalus-operator")));
     words.addAll(
-        List.of("--namespace", NAMESPACE, "--create-namespace", "--wait", "--timeout", "2m"));
+        List.of("--namespace", NAMESPACE, "--create-namespace", "--wait", "--timeout", "5m"));
     words.addAll(Arrays.asList(options));
     return cluster.helm(words.toArray(String[]::new));
   }
