@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -316,9 +315,12 @@ class ReleasedDataIT {
     if (recording.hasLog()) {
       Outcome compared = InProcess.run(temporary, "compare", recording.program());
       assertEquals(0, compared.status(), compared.toString());
-      Matcher rows = COMPARED.matcher(compared.out());
       assertTrue(
-          rows.find() && Integer.parseInt(rows.group(1).replace(",", "")) >= recording.keys(),
+          COMPARED
+              .matcher(compared.out())
+              .results()
+              .anyMatch(
+                  rows -> Integer.parseInt(rows.group(1).replace(",", "")) >= recording.keys()),
           compared.toString());
     }
   }
