@@ -2,6 +2,7 @@ package dev.dedalus.router;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.dedalus.admin.health.BuildVersion;
 import dev.dedalus.admin.health.MessageStall;
 import dev.dedalus.admin.health.MetricsText;
 import dev.dedalus.admin.health.ProgressStatus;
@@ -22,7 +23,8 @@ class RouterProgressTest {
 
     Metric.MESSAGES_STALLED.gauge(registry, () -> 1, "channel", "tell");
     assertEquals(
-        "{\"state\":\"running\",\"message\":\"\",\"stalledChannels\":[\"tell\"]}",
+        "{\"state\":\"running\",\"message\":\"\",\"stalledChannels\":[\"tell\"],\"version\":\"%s\"}"
+            .formatted(BuildVersion.CURRENT),
         RouterProgress.of(registry).toJson());
     assertEquals(
         Map.of("credit", 0.0, "tell", 1.0),
