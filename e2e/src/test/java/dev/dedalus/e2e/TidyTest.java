@@ -194,6 +194,6 @@ class TidyTest {
             ".*(\\.(java|md|xml|ya?ml|json|g4|ded|sh|properties|txt|html|tsv)|/[^./]+|[^./]+)",
             file.toString())
         && !file.toString()
-            .matches(".*(-[0-9]{12}|\\.backup|\\.png|\\.zip|/version-[0-9]+/[a-z]+)");
+            .matches(".*(-[0-9]{12}|\\.backup|\\.png|\\.zip|\\.gz|/version-[0-9]+/[a-z]+)");
   }
 }

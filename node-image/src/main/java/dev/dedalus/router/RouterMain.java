@@ -2,11 +2,11 @@ package dev.dedalus.router;
 
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.health.LastError;
 import dev.dedalus.health.Log;
 import dev.dedalus.health.StreamLog;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
-import dev.dedalus.process.LastError;
 import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.NodeName;
 import dev.dedalus.process.TerminationMessage;

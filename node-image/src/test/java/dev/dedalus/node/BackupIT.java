@@ -178,7 +178,10 @@ class BackupIT {
     }
     Plan plan = LibraryPlans.planned("kv", 12);
     Path nodes = temporary.resolve("nodes");
-    restore(file, plan, nodes);
+    try (BackupFile backup = BackupFile.open(file)) {
+      Conversion conversion = backup.archive().conversionTo(plan.program(), List.of());
+      new OfflineRestore(backup, plan.placement(), "", conversion).write(nodes);
+    }
     SortedMap<String, NavigableSet<Row>> rows = logical(plan, nodes);
     assertTrue(rows.getOrDefault("replica[0] data", new TreeSet<>()).size() >= CLIENTS);
     MemoryNetwork.goingOn(plan.placement(), nodes).round();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.health.LastError;
 import dev.dedalus.health.Log;
 import java.io.IOException;
 import java.nio.file.Files;

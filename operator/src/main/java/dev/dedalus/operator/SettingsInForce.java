@@ -2,11 +2,11 @@ package dev.dedalus.operator;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.encoding.Json;
 import dev.dedalus.operator.apply.ObjectWriter;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.Verdict;
@@ -46,8 +46,6 @@ record SettingsInForce(
   private static final List<String> OF_NEW_PODS =
       List.of(
           "goals", "pods", "components", "zones", "allowSharedHosts", "logging", "requestBudget");
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   static SettingsInForce of(Observation observed, Validated validated, ReconcileAction selected) {
     ProtocolResource protocol = observed.protocol();
@@ -118,7 +116,7 @@ record SettingsInForce(
 
   private static Optional<ObjectNode> parse(String text) {
     try {
-      return JSON.readTree(text) instanceof ObjectNode object
+      return Json.MAPPER.readTree(text) instanceof ObjectNode object
           ? Optional.of(object)
           : Optional.empty();
     } catch (JsonProcessingException unknown) {

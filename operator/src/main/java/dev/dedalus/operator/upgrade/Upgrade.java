@@ -28,6 +28,11 @@ import java.util.function.Function;
  * in the order of their declaration.
  */
 public final class Upgrade {
+  private static final Wait NOT_IN_FORCE =
+      new Wait(
+          Reason.UpgradeQueued,
+          "the upgrade waits until the spec is in force, and is neither paused nor hibernated");
+
   private final UpgradeFacts facts;
   private final UpgradeQueue queue;
   private final Validated validated;
@@ -105,7 +110,13 @@ public final class Upgrade {
       return action;
     }
     if (facts.release() != PodRelease.NONE) {
-      wait = imageWait(plan);
+      // Only the status of an accepted spec announces the restart of a node without redundancy.
+      boolean interrupts =
+          plan.getSpec().plan().components().stream().anyMatch(part -> part.survives() == 0);
+      wait =
+          interrupts && !(verdict instanceof Verdict.Running)
+              ? Optional.of(NOT_IN_FORCE)
+              : imageWait(plan);
       if (wait.isPresent()) {
         return action;
       }
@@ -285,9 +296,7 @@ public final class Upgrade {
       return wait.get();
     }
     if (!(action.verdict() instanceof Verdict.Running)) {
-      return new Wait(
-          Reason.UpgradeQueued,
-          "the upgrade waits until the spec is in force, and is neither paused nor hibernated");
+      return NOT_IN_FORCE;
     }
     if (validated instanceof Validated.Uncompilable(var _, String message)) {
       return new Wait(

@@ -180,6 +180,21 @@ class UpgradeTest {
   }
 
   @Test
+  void aRefusedGoalDelaysOnlyAnUpgradeThatInterruptsRequests() {
+    deploy(Release.SIXTH, 6, STORE);
+    cluster.edit("goals: {throughput: 100000000}");
+    cluster.install(Release.CURRENT);
+    cluster.await(() -> cluster.store.list(Pod.class).stream().allMatch(Release.CURRENT::runs));
+
+    deploy(Release.SIXTH, 6, STORE.replace(" survives 1", ""));
+    cluster.edit("goals: {throughput: 100000000}");
+    cluster.install(Release.CURRENT);
+    assertUntouched(Reason.UpgradeQueued);
+    cluster.edit("goals: {throughput: null}");
+    awaitCurrent(Release.CURRENT);
+  }
+
+  @Test
   void aHaltedUpgradeHoldsUpOthersUntilAUserAsks() {
     deploy(Release.SIXTH, 6, STORE);
     addOtherProtocol(Reason.UpgradeHalted);

@@ -1,6 +1,6 @@
-package dev.dedalus.process;
+package dev.dedalus.health;
 
-import dev.dedalus.health.Log;
+import dev.dedalus.process.ExitStatus;
 
 /** Remembers the last error of a process, which is the cause if the process then fails. */
 public final class LastError {
