@@ -106,7 +106,9 @@ public final class CronSchedule {
     boolean isDay = days.set().get(date.getDayOfMonth());
     boolean isWeekday = weekdays.set().get(date.getDayOfWeek().getValue() % 7);
     return months.set().get(date.getMonthValue())
-        && (days.isWildcard() || weekdays.isWildcard() ? isDay && isWeekday : isDay || isWeekday);
+        && ((days.isWildcard() || weekdays.isWildcard())
+            ? (isDay && isWeekday)
+            : (isDay || isWeekday));
   }
 
   private Stream<Instant> times(LocalDate date, ZoneId zone) {

@@ -49,7 +49,7 @@ final class LibrarySearches {
       table wall(millis: int) init (0) keep max(millis);
       table lapsed(token: int, millis: int) key (token) keep min(millis);
       wall(t) :- self::clock(t, _).
-      lapsed(t, w) :- %s, t > 0, n >= e, wall(w).
+      lapsed(t, w) :- LEASES, t > 0, n >= e, wall(w).
       // State transfer.\
       """;
 
@@ -91,7 +91,8 @@ final class LibrarySearches {
     String leases =
         name.equals("lock") ? "locks(_, _, t, e), time(n)" : "leases(_, _, t, e), clock((n, _))";
     Map<String, String> probes =
-        Map.of("fact paxos::nothing(", ASKED, "// State transfer.", LAPSED.formatted(leases));
+        Map.of(
+            "fact paxos::nothing(", ASKED, "// State transfer.", LAPSED.replace("LEASES", leases));
     return LibraryVariant.impatient(
         LibraryVariant.replace(revision.text(name), probes) + LEASES_LAST, revision);
   }
