@@ -14,7 +14,7 @@ final class PodUsage {
 
   private PodUsage() {}
 
-  /** Returns amounts by names such as {@code pods}, {@code requests.cpu} and {@code limits.cpu}. */
+  /** Returns amounts by the names that quotas use, such as {@code requests.cpu}. */
   static Map<String, BigDecimal> of(PodSpec pod) {
     Map<String, BigDecimal> sidecars = new TreeMap<>();
     Map<String, BigDecimal> peak = new TreeMap<>();

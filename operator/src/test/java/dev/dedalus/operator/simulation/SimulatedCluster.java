@@ -115,7 +115,8 @@ final class SimulatedCluster {
   /** Creates the protocol with these fields under an operator of any release. */
   SimulatedCluster(Release release, String spec) {
     servers = new Servers(store, clock);
-    install(release);
+    this.release = release;
+    startOperator();
     create(yaml("{" + spec + "}"));
     awaitReady();
   }

@@ -58,7 +58,7 @@ class UpgradeTest {
   private void deploy(Release release, int revision, String spec) {
     cluster = new SimulatedCluster(release, spec + ", tls: {peers: Disabled}");
     cluster.settle();
-    plan = status().activePlan();
+    plan = Objects.requireNonNull(status().activePlan());
     pods = cluster.uids(Pod.class, "");
     for (PlanResource stored : cluster.store.list(PlanResource.class)) {
       String inputs =
