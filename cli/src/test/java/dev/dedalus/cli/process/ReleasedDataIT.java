@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * directory are of revision 1, and have more keys and no frozen replica.
  */
 @Timeout(900)
-@Tag("slow-storage")
+@Tag("slow-released-data")
 class ReleasedDataIT {
   static final Path FILES =
       CliProcess.ROOT.resolve("cli/src/test/resources/dev/dedalus/cli/process/released");
