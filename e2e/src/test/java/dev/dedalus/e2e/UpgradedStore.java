@@ -6,12 +6,17 @@ import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.load.Load;
 import dev.dedalus.load.RetryingClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 
 /** A protocol that an earlier release starts, with a client that retries and the keys it wrote. */
 final class UpgradedStore implements AutoCloseable {
+  /** Writers at full speed would leave a small machine no CPU for the pods that start. */
+  private static final Duration WRITE_PAUSE = Duration.ofMillis(250);
+
   private static final Path MANIFESTS = Path.of("src/test/resources/dev/dedalus/e2e/upgrades");
   private static final int KEYS_PER_STAGE = 10;
   private static final int READERS = 2;
@@ -63,7 +68,13 @@ final class UpgradedStore implements AutoCloseable {
 
   /** Starts a client that writes new keys. A request that gets no answer fails the load. */
   Load startWriter() {
-    return new Load(1, 0, (_, _) -> keys.write(http));
+    return new Load(
+        1,
+        0,
+        (_, _) -> {
+          keys.write(http);
+          LockSupport.parkNanos(WRITE_PAUSE.toNanos());
+        });
   }
 
   void writeKeys() {
