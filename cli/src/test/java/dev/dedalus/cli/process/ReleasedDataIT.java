@@ -192,7 +192,7 @@ class ReleasedDataIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"kv", "lock", "log", "twopc", "2/kv-1", "4/lock-1", "6/sharded-lock-4"})
+  @ValueSource(strings = {"kv", "lock", "log", "twopc", "2/kv-1", "4/lock-1", "6/kv-4"})
   void aDataDirectoryRunsItsOwnPlanAndAdoptsTheLatestRevisionLive(String name) throws Exception {
     Recording recording = Recording.of(name);
     String data = unpack(recording);
