@@ -14,7 +14,7 @@ import java.util.Optional;
  * What the running pods of a protocol have said about their release. If they differ, the constant
  * that is declared last applies.
  */
-enum PodRelease {
+public enum PodRelease {
   /** No pod is running. */
   NONE,
   /** Pods are running, but no answer tells their release. */

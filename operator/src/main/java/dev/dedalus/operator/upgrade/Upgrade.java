@@ -164,6 +164,10 @@ public final class Upgrade {
   }
 
   private boolean needsImage(PlanResource plan) {
+    return hasOtherImage(plan) && !keepsImage();
+  }
+
+  private boolean keepsImage() {
     boolean wantsToKeep =
         Validation.specOrDefaults(facts.protocol()).plan().nodeImage() == PlanPolicy.NodeImage.Keep;
     boolean mayKeep =
@@ -172,35 +176,48 @@ public final class Upgrade {
           case UNKNOWN -> facts.was(Reason.Current);
           case NONE, FAULTY, UNSUPPORTED -> false;
         };
-    return hasOtherImage(plan) && !(wantsToKeep && mayKeep && !facts.isRequested());
+    return wantsToKeep && mayKeep && !facts.isRequested();
   }
 
   private boolean wouldLoseMemory(PlanResource plan) {
     return facts.release() != PodRelease.NONE
-        && !facts.isRequested()
+        && !facts.isForced()
         && !MemoryState.components(plan.getSpec().plan()).isEmpty();
   }
 
+  /** A message that offers to force the upgrade names every risk that this accepts. */
   private Optional<Wait> imageWait(PlanResource plan) {
-    if (facts.isRequested()) {
+    if (facts.isForced()) {
       return Optional.empty();
     }
+    String force = facts.command(UpgradeRequest.FORCE);
     if (facts.release() == PodRelease.NEWER) {
       return blocked(
-          "the pods are newer than the operator, whose node image may not read their data. Upgrade"
-              + " the operator, or if the release notes allow a downgrade, run "
-              + facts.request());
+          "the pods are newer than the operator, whose node image may not read their data. "
+              + memoryLoss(plan).map(loss -> "Also, " + loss + ". ").orElse("")
+              + "Upgrade the operator, or if the release notes allow a downgrade, run "
+              + force);
     }
-    if (wouldLoseMemory(plan)) {
-      String components = String.join(", ", MemoryState.components(plan.getSpec().plan()));
-      return Optional.of(
-          new Wait(
-              Reason.StateInMemory,
-              ("a restart would lose the state of %s, so the nodes keep their image and their pod"
-                      + " settings. To accept the loss, run %s")
-                  .formatted(components, facts.request())));
+    return memoryLoss(plan)
+        .map(loss ->
+            new Wait(
+                Reason.StateInMemory,
+                "%s. The nodes keep their image and their pod settings. To accept the loss, run %s"
+                    .formatted(loss, force)))
+        .or(() -> turn(plan));
+  }
+
+  private Optional<String> memoryLoss(PlanResource plan) {
+    if (!wouldLoseMemory(plan)) {
+      return Optional.empty();
     }
-    return turn(plan);
+    String restart =
+        "a restart would lose the state of "
+            + String.join(", ", MemoryState.components(plan.getSpec().plan()));
+    return Optional.of(
+        isOutdated(plan) && lacksConsent(plan)
+            ? restart + ", and with spec.plan.switch: Recreate, the new plan would start empty"
+            : restart);
   }
 
   /**
@@ -218,20 +235,20 @@ public final class Upgrade {
           blocked("the plan has a newer library revision than the operator; upgrade the operator");
     } else if (lacksConsent(plan)) {
       wait = Optional.of(new Wait(Reason.StateInMemory, consent()));
-    } else if (!facts.isRequested() && !facts.was(Reason.UpgradeBlocked)) {
+    } else if (!facts.was(Reason.UpgradeBlocked)) {
       wait = turn(plan);
     }
     return wait.isEmpty();
   }
 
   private boolean lacksConsent(PlanResource plan) {
-    return !StateLoss.isLogged(plan.getSpec().plan()) && !facts.isRequested();
+    return !StateLoss.isLogged(plan.getSpec().plan()) && !facts.isForced();
   }
 
   private String consent() {
     return "the plan is outdated, but its state is not in WALs and cannot migrate. To start empty"
         + " with a new plan, set spec.plan.switch to Recreate and run "
-        + facts.request();
+        + facts.command(UpgradeRequest.FORCE);
   }
 
   /** Returns why the selector's action cannot upgrade the plan. No upgrade discards stored data. */
@@ -255,7 +272,7 @@ public final class Upgrade {
 
   /** A protocol keeps its turn for both steps, and also for an image that repairs the last one. */
   private Optional<Wait> turn(PlanResource plan) {
-    if (facts.was(Reason.Upgrading, Reason.UpgradeHalted)) {
+    if (facts.isRequested() || facts.was(Reason.Upgrading, Reason.UpgradeHalted)) {
       return Optional.empty();
     }
     if (facts.release() == PodRelease.UNKNOWN && hasOtherImage(plan)) {
@@ -326,7 +343,8 @@ public final class Upgrade {
   private Wait queued(String awaited) {
     return new Wait(
         Reason.UpgradeQueued,
-        "the upgrade waits for %s. To start it now, run %s".formatted(awaited, facts.request()));
+        "the upgrade waits for %s. To start it now, run %s"
+            .formatted(awaited, facts.command(UpgradeRequest.START)));
   }
 
   private static Optional<Wait> blocked(String message) {

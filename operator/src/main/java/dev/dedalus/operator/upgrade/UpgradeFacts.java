@@ -2,7 +2,6 @@ package dev.dedalus.operator.upgrade;
 
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
-import dev.dedalus.crds.resource.ResourceNames;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.status.ProtocolStatus;
@@ -11,7 +10,6 @@ import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.poll.PodAnswers;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -19,7 +17,6 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,35 +31,41 @@ import java.util.stream.Stream;
 public record UpgradeFacts(
     Fetched fetched,
     List<Pod> pods,
-    PodAnswers answers,
+    PodRelease release,
+    Instant now,
     String image,
     Optional<String> unsafety,
     Supplier<List<ProtocolResource>> all) {
-  /** With the operator's node image as its value, it starts the upgrade whatever that costs. */
-  public static final String ANNOTATION = ResourceNames.GROUP + "/upgrade-to";
-
   /** How long a pod may be unready during an upgrade before other protocols wait for it. */
   static final Duration UNREADY_MAX = Duration.ofMinutes(5);
+
+  /** Derives the release of the pods from their answers. */
+  public UpgradeFacts(
+      Fetched fetched,
+      List<Pod> pods,
+      PodAnswers answers,
+      String image,
+      Optional<String> unsafety,
+      Supplier<List<ProtocolResource>> all) {
+    this(fetched, pods, PodRelease.of(pods, answers), answers.now(), image, unsafety, all);
+  }
 
   ProtocolResource protocol() {
     return fetched.protocol();
   }
 
-  PodRelease release() {
-    return PodRelease.of(pods, answers);
-  }
-
-  /** Whether a user has asked for this upgrade. */
+  /** Whether a user has asked for this upgrade, with or without its risks. */
   boolean isRequested() {
-    Map<String, String> annotations = protocol().getMetadata().getAnnotations();
-    return annotations != null && image.equals(annotations.get(ANNOTATION));
+    return isForced() || UpgradeRequest.START.isSet(protocol(), image);
   }
 
-  /** The command that asks for this upgrade. */
-  String request() {
-    ObjectMeta metadata = protocol().getMetadata();
-    return "kubectl annotate -n %s ded %s --overwrite %s=%s"
-        .formatted(metadata.getNamespace(), metadata.getName(), ANNOTATION, image);
+  /** Whether a user has accepted the risks of this upgrade. */
+  boolean isForced() {
+    return UpgradeRequest.FORCE.isSet(protocol(), image);
+  }
+
+  String command(UpgradeRequest request) {
+    return request.command(protocol(), image);
   }
 
   /** Whether the last status gave one of these reasons for {@code UpToDate}. */
@@ -93,7 +96,7 @@ public record UpgradeFacts(
   /** Returns a pod of a plan that has been unready for too long. */
   Optional<String> stuckPod(PlanResource plan) {
     List<StatefulSet> sets = fetched.setsOf(plan);
-    Instant limit = answers.now().minus(UNREADY_MAX);
+    Instant limit = now.minus(UNREADY_MAX);
     return pods.stream()
         .filter(pod -> sets.stream().anyMatch(pod::hasOwnerReferenceFor))
         .filter(pod -> !Readiness.isPodReady(pod) && !unreadySince(pod).isAfter(limit))

@@ -24,7 +24,7 @@ import dev.dedalus.operator.Samples;
 import dev.dedalus.operator.ShardedStore;
 import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.operator.plan.UnsafePlan;
-import dev.dedalus.operator.upgrade.UpgradeFacts;
+import dev.dedalus.operator.upgrade.UpgradeRequest;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -109,11 +109,15 @@ class UpgradeTest {
   }
 
   private void request(Release release) {
+    request(UpgradeRequest.START, release);
+  }
+
+  private void request(UpgradeRequest request, Release release) {
     cluster
         .store
         .put(cluster.protocol())
         .getMetadata()
-        .setAnnotations(Map.of(UpgradeFacts.ANNOTATION, release.image()));
+        .setAnnotations(Map.of(request.annotation(), release.image()));
   }
 
   private void addOtherProtocol(Reason reason) {
@@ -387,7 +391,10 @@ class UpgradeTest {
     deploy(FIRST_LIBRARY, 1, WRITES + EPHEMERAL + ", plan: {switch: Recreate}");
     cluster.install(Release.CURRENT);
     assertUntouched(Reason.StateInMemory);
-    assertTrue(upToDate().message().endsWith(UpgradeFacts.ANNOTATION + "=" + Samples.IMAGE));
+    assertTrue(upToDate().message().contains("the new plan would start empty"));
+    assertTrue(upToDate().message().endsWith("dedalus.dev/force-upgrade-to=" + Samples.IMAGE));
+    request(Release.CURRENT);
+    assertUntouched(Reason.StateInMemory);
 
     List<String> replicas = cluster.uids(Pod.class, "replica");
     cluster.edit(SimulatedCluster.RESTART);
@@ -396,8 +403,30 @@ class UpgradeTest {
     cluster.awaitReason(ConditionType.Stalled, Reason.StateWouldBeLost);
     assertEquals(replicas, cluster.uids(Pod.class, "replica"));
 
-    request(Release.CURRENT);
+    request(UpgradeRequest.FORCE, Release.CURRENT);
     awaitCurrent(Release.CURRENT);
     assertNotNull(status().lastDataLoss());
+  }
+
+  @Test
+  void aRequestThatHasUpdatedTheImageDoesNotRecreateTheProtocol() {
+    deploy(
+        Release.CURRENT.withSearch(PlanCache::planFirstRevision),
+        1,
+        WRITES + EPHEMERAL + ", plan: {switch: Recreate}");
+    cluster.install(Release.CURRENT);
+    request(Release.CURRENT);
+    assertUntouched(Reason.StateInMemory);
+    assertTrue(upToDate().message().contains("To start empty"), upToDate().message());
+  }
+
+  @Test
+  void onlyForceDowngradesPods() {
+    deploy(Release.of("node:99.0.0"), 7, STORE);
+    cluster.install(Release.CURRENT);
+    request(Release.CURRENT);
+    assertUntouched(Reason.UpgradeBlocked);
+    request(UpgradeRequest.FORCE, Release.CURRENT);
+    awaitCurrent(Release.CURRENT);
   }
 }
