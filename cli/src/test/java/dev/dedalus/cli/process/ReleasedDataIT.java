@@ -209,6 +209,23 @@ class ReleasedDataIT {
   }
 
   @Test
+  void aPostponedUpgradeProceedsLiveWithAHigherPodLimit() throws Exception {
+    Recording recording = Recording.of("3/sharded-lock-4");
+    String data = unpack(recording);
+    String stored = plan().hash();
+    try (Running running = Running.start(temporary, "--data", data, manifest(recording, 8))) {
+      assertEquals(stored, plan().hash());
+
+      CliProcess applied = CliProcess.run(temporary, "apply", manifest(recording, 9));
+
+      assertEquals(0, applied.status(), applied + running.command().errors());
+      assertEquals(latestProgram(recording).programText(), plan().programText());
+      assertEquals(recording.shards(), plan().placement().shards());
+      requireEveryKey(running, recording);
+    }
+  }
+
+  @Test
   void aNodeThatHasLostItsDataRecoversBeforeTheUpgrade() throws Exception {
     Recording recording = Recording.of("5/store-1");
     String data = unpack(recording);
