@@ -16,7 +16,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Protocols that an earlier release has started, and an upgrade of only the two charts. */
+/**
+ * Protocols that an earlier release has started, and an upgrade of only the two charts. No test has
+ * more than 17 pods at a time, because two cores cannot start more within their timeouts.
+ */
 @Tag("slow-cluster-upgrades")
 @NeedsCluster(nodes = 3)
 class UpgradeE2E {
@@ -43,39 +46,43 @@ class UpgradeE2E {
   }
 
   @Test
-  void runningProtocolsFollowUnderLoad() throws Exception {
+  void aShardedStoreFollowsUnderLoadAndStateInMemoryIsLeftAlone() throws Exception {
     Release.SIXTH.prepare(cluster, NAMESPACE);
     UpgradedStore store = start("store", NewKeys.inBuckets());
-    UpgradedStore kv = start("kv", new NewKeys());
-    UpgradedStore gated = start("gated", new NewKeys());
     UpgradedStore memory = start("memory", new NewKeys());
-    UpgradedStore relay = start("relay", new NewKeys());
-    List<UpgradedStore> durable = List.of(store, kv, gated, relay);
-    List<String> shards = shards(durable);
     assertNotEquals("1", store.protocol.status("shards"));
-    assertTrue(gated.steps().contains("keyed-decoupling"), gated.steps());
-    String paxosPlan = kv.protocol.status("activePlan");
     String inMemory = memory.planAndPods();
-    stores.forEach(one -> writers.add(one.startWriter()));
-    var _ = relay.http.ask("launch", Map.of("station", "even", "next", "odd"));
-    awaitWrites();
 
-    upgradeCharts();
+    upgradeUnderLoad(store);
 
-    for (UpgradedStore one : durable) {
-      one.awaitCurrent();
-    }
     memory.awaitUpgrade("StateInMemory");
-    awaitWrites();
-    stopWriters();
-    stores.forEach(UpgradedStore::requireKeys);
+    assertEquals(inMemory, memory.planAndPods());
+  }
+
+  @Test
+  void aPaxosStoreMigratesUnderLoad() throws Exception {
+    Release.SIXTH.prepare(cluster, NAMESPACE);
+    UpgradedStore kv = start("kv", new NewKeys());
+    String plan = kv.protocol.status("activePlan");
+
+    upgradeUnderLoad(kv);
+
+    assertNotEquals(plan, kv.protocol.status("activePlan"));
+  }
+
+  @Test
+  void aGateAndPendingMessagesFollowUnderLoad() throws Exception {
+    Release.SIXTH.prepare(cluster, NAMESPACE);
+    UpgradedStore gated = start("gated", new NewKeys());
+    UpgradedStore relay = start("relay", new NewKeys());
+    assertTrue(gated.steps().contains("keyed-decoupling"), gated.steps());
+    var _ = relay.http.ask("launch", Map.of("station", "even", "next", "odd"));
+
+    upgradeUnderLoad(gated, relay);
+
     long hop = requireOneVisitPerLap(relay);
     relay.protocol.await("the next lap", () -> requireOneVisitPerLap(relay) > hop);
-    assertEquals(shards, shards(durable));
-    assertNotEquals(paxosPlan, kv.protocol.status("activePlan"));
     assertTrue(gated.steps().contains("keyed-decoupling"), gated.steps());
-    assertEquals(inMemory, memory.planAndPods());
-    stores.forEach(one -> System.err.println(one.protocol.name() + ": " + one.http.summary()));
   }
 
   @Test
@@ -84,23 +91,17 @@ class UpgradeE2E {
     UpgradedStore hibernated = start("kv", new NewKeys());
     hibernated.hibernate();
     UpgradedStore retained = start("store", NewKeys.inBuckets());
-    List<String> shards = shards(stores);
+    List<String> shards = shards();
     retained.delete();
 
     upgradeCharts();
-    hibernated.wake();
-    retained.create();
 
-    for (UpgradedStore one : stores) {
-      one.awaitReady();
-      writers.add(one.startWriter());
-    }
-    hibernated.awaitCurrent();
-    retained.awaitCurrent();
-    awaitWrites();
-    stopWriters();
-    stores.forEach(UpgradedStore::requireKeys);
-    assertEquals(shards, shards(stores));
+    retained.create();
+    followUnderLoad(retained);
+    retained.hibernate();
+    hibernated.wake();
+    followUnderLoad(hibernated);
+    assertEquals(shards, shards());
   }
 
   @Test
@@ -153,6 +154,32 @@ class UpgradeE2E {
     return store;
   }
 
+  /** Upgrades the charts while clients write to all protocols, and waits for some to follow. */
+  private void upgradeUnderLoad(UpgradedStore... followers) throws Exception {
+    List<String> shards = shards();
+    stores.forEach(one -> writers.add(one.startWriter()));
+    awaitWrites();
+    upgradeCharts();
+    for (UpgradedStore one : followers) {
+      one.awaitCurrent();
+    }
+    awaitWrites();
+    stopWriters();
+    stores.forEach(UpgradedStore::requireKeys);
+    assertEquals(shards, shards());
+    stores.forEach(one -> System.err.println(one.protocol.name() + ": " + one.http.summary()));
+  }
+
+  /** Writes to a protocol that has just been started, until it has followed the operator. */
+  private void followUnderLoad(UpgradedStore store) throws Exception {
+    store.awaitReady();
+    writers.add(store.startWriter());
+    store.awaitCurrent();
+    awaitWrites();
+    stopWriters();
+    store.requireKeys();
+  }
+
   private void upgradeCharts() {
     Charts charts = new Charts(cluster);
     charts.installResources();
@@ -175,7 +202,7 @@ class UpgradeE2E {
     return station.required("hop").asLong();
   }
 
-  private static List<String> shards(List<UpgradedStore> stores) {
+  private List<String> shards() {
     return stores.stream().map(store -> store.protocol.status("shards")).toList();
   }
 }
