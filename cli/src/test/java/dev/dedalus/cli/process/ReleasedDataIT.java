@@ -158,10 +158,28 @@ class ReleasedDataIT {
     }
   }
 
-  /** The manifest has the recorded pod limit, which is too low for some of the latest programs. */
+  /**
+   * The manifest has the recorded pod limit, which is too low for some of the latest programs. Each
+   * revision has one program on Paxos and one other.
+   */
   @ParameterizedTest
-  @MethodSource("recordings")
-  void aDataDirectoryOpensWithAManifestThatNamesItsRevision(Recording recording) throws Exception {
+  @ValueSource(
+      strings = {
+        "lock",
+        "twopc",
+        "2/kv-1",
+        "2/chain-1",
+        "3/kv-4",
+        "3/raft-4",
+        "4/lock-1",
+        "4/store-4",
+        "5/log-1",
+        "5/queue-4",
+        "6/sharded-lock-4",
+        "6/store-4"
+      })
+  void aDataDirectoryOpensWithAManifestThatNamesItsRevision(String name) throws Exception {
+    Recording recording = Recording.of(name);
     String data = unpack(recording);
     Plan stored = plan();
     int pods = stored.goals().maxPods().orElseThrow();
