@@ -14,7 +14,6 @@ import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.evaluate.RequestBudget;
-import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanFormatException;
 import dev.dedalus.plan.PlanJson;
@@ -87,7 +86,7 @@ final class ApplyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     Optional<ProgramLoader.Prepared> prepared =
-        new ProgramLoader(terminal, source, output).prepare(choice, this::forRunningData);
+        new ProgramLoader(terminal, source, output).replan(choice, this::runningData);
     if (prepared.isEmpty()) {
       return ExitStatus.WRONG_INPUT;
     }
@@ -135,14 +134,12 @@ final class ApplyCommand implements Callable<Integer> {
     }
   }
 
-  /** Adapts the inputs to the data of the running protocol of the same name. */
-  private Inputs forRunningData(Inputs inputs) {
+  private StoredData runningData(String name) {
     return running
-        .find(inputs.name())
+        .find(name)
         .flatMap(protocol -> protocol.reach().plan())
         .map(StoredData::of)
-        .orElse(StoredData.NONE)
-        .adapt(inputs);
+        .orElse(StoredData.NONE);
   }
 
   private void print(String name, Plan plan, LastMigration timeline, String text) {

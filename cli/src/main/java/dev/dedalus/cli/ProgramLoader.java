@@ -21,6 +21,7 @@ import dev.dedalus.inputs.EditableTexts;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.inputs.ShardingFindings;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.ShardBounds;
@@ -30,6 +31,7 @@ import dev.dedalus.syntax.Finding;
 import dev.dedalus.syntax.SourceText;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -100,7 +102,20 @@ final class ProgramLoader {
    */
   Optional<Prepared> prepare(PlanOptions choice, UnaryOperator<Inputs> change)
       throws CommandException {
-    return explainable(choice, change, StoredData.NONE).filter(Prepared::isEnough);
+    return explainable(choice, change, _ -> StoredData.NONE, StoredData.NONE)
+        .filter(Prepared::isEnough);
+  }
+
+  /**
+   * Reads and plans the program for the data of a running protocol.
+   *
+   * @param data finds the data by the protocol's name
+   */
+  Optional<Prepared> replan(PlanOptions choice, Function<String, StoredData> data)
+      throws CommandException {
+    return explainable(
+            choice, inputs -> data.apply(inputs.name()).adapt(inputs), data, StoredData.NONE)
+        .filter(Prepared::isEnough);
   }
 
   /**
@@ -108,25 +123,35 @@ final class ProgramLoader {
    * and returns its own plan.
    */
   Optional<Prepared> resume(PlanOptions choice, StoredData data) throws CommandException {
-    return explainable(choice, data::adapt, data).filter(Prepared::isEnough);
+    return explainable(choice, data::adapt, _ -> data, data).filter(Prepared::isEnough);
   }
 
   /**
    * Reads and plans the program. If the goals are unreachable, prints why and uses the best plan.
    */
   Optional<Prepared> explainable(PlanOptions choice) throws CommandException {
-    return explainable(choice, inputs -> inputs, StoredData.NONE);
+    return explainable(choice, inputs -> inputs, _ -> StoredData.NONE, StoredData.NONE);
   }
 
+  /**
+   * Reads and plans the program.
+   *
+   * @param named finds the stored data of a protocol, whose program is not refused
+   * @param data the data that runs its own plan if it cannot be upgraded
+   */
   private Optional<Prepared> explainable(
-      PlanOptions choice, UnaryOperator<Inputs> change, StoredData data) throws CommandException {
+      PlanOptions choice,
+      UnaryOperator<Inputs> change,
+      Function<String, StoredData> named,
+      StoredData data)
+      throws CommandException {
     SourceText text = TextFile.read(source.file());
     Optional<Plan> stored = StoredPlan.read(text);
     if (stored.isPresent()) {
       choice.requireNone(source.file());
       return stored.map(plan -> unchanged(plan, Optional.empty()));
     }
-    ReadResult reading = InputReader.read(text, source.parameters());
+    ReadResult reading = admit(InputReader.read(text, source.parameters()), named);
     Optional<MachineProfile> profile = source.profile();
     Optional<PostponedUpgrade> upgrade =
         data.plan().map(_ -> new PostponedUpgrade(data, reading, source.parameters()));
@@ -148,6 +173,13 @@ final class ProgramLoader {
     }
     terminal.errors().print(warning.get());
     return data.plan().map(plan -> unchanged(plan, reading.manifest().map(Manifest::protocol)));
+  }
+
+  private static ReadResult admit(ReadResult read, Function<String, StoredData> named) {
+    ReadResult tested = ShardingFindings.addTo(read);
+    return tested.runnable().filter(inputs -> named.apply(inputs.name()).isOf(inputs)).isPresent()
+        ? tested.forStoredData()
+        : tested;
   }
 
   /** Prepares a stored plan, with the name and the other settings of a manifest if there is one. */
@@ -196,7 +228,6 @@ final class ProgramLoader {
   /** Prints warnings only the first time that the file is read. */
   Optional<Inputs> accept(ReadResult reading) {
     if (reading.inputs().isEmpty()) {
-
       report(reading.findings());
     } else if (!hasWarned) {
       warn(reading);

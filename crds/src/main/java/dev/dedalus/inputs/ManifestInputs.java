@@ -141,7 +141,7 @@ public final class ManifestInputs {
     Optional<CheckedProgram> program = program();
     program.ifPresent(checked -> add(ManifestWorkload.check(manifest, checked)));
     program.ifPresent(checked -> add(ManifestProfile.checkFactors(manifest, checked)));
-    if (program.isEmpty() || findings.stream().anyMatch(Finding::error)) {
+    if (program.isEmpty() || findings.stream().anyMatch(one -> one.error() && !one.isRefusal())) {
       return Optional.empty();
     }
     boolean isLogged = manifest.protocol().spec().durability().mode() == Durability.Mode.Log;

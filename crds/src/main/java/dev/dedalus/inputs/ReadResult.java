@@ -13,14 +13,14 @@ import java.util.Optional;
  * @param source the file
  * @param manifest present where the file is a manifest that could be read
  * @param findings warnings included
- * @param inputs present exactly when no finding is an error
+ * @param runnable present if the only errors are {@linkplain Finding#isRefusal refusals}
  * @param files where the program has found the files that it includes
  */
 public record ReadResult(
     SourceText source,
     Optional<Manifest> manifest,
     List<Finding> findings,
-    Optional<Inputs> inputs,
+    Optional<Inputs> runnable,
     IncludedTexts files) {
   public ReadResult {
     findings = List.copyOf(findings);
@@ -31,7 +31,31 @@ public record ReadResult(
       SourceText source,
       Optional<Manifest> manifest,
       List<Finding> findings,
-      Optional<Inputs> inputs) {
-    this(source, manifest, findings, inputs, new FolderFiles());
+      Optional<Inputs> runnable) {
+    this(source, manifest, findings, runnable, new FolderFiles());
+  }
+
+  /** Returns the inputs, exactly when no finding is an error. */
+  public Optional<Inputs> inputs() {
+    return runnable.filter(_ -> findings.stream().noneMatch(Finding::error));
+  }
+
+  /**
+   * Returns the result for a program that already has stored data. Its refusals become warnings,
+   * because a new error must not lock data away.
+   */
+  public ReadResult forStoredData() {
+    return withFindings(
+        findings.stream().map(one -> one.isRefusal() ? one.asWarning() : one).toList());
+  }
+
+  /** Returns the same result with other findings. */
+  ReadResult withFindings(List<Finding> others) {
+    return new ReadResult(source, manifest, others, runnable, files);
+  }
+
+  /** Whether the file names a program of the library. */
+  public boolean isLibraryProgram() {
+    return manifest.filter(one -> one.protocol().spec().program().library() != null).isPresent();
   }
 }

@@ -20,11 +20,18 @@ public record ShardingFindings(List<Finding> findings, Optional<String> inconclu
     findings = List.copyOf(findings);
   }
 
-  /** Tests the program of a file, if it has no errors and is sharded. */
+  /**
+   * Adds the test's finding to a result. The tests of this project cover the library's programs.
+   */
+  public static ReadResult addTo(ReadResult read) {
+    return read.isLibraryProgram() ? read : read.withFindings(of(read).findings());
+  }
+
+  /** Tests the program of a file, if it can run and is sharded. */
   public static ShardingFindings of(ReadResult read) {
     List<Finding> findings = new ArrayList<>(read.findings());
     Optional<String> inconclusive = Optional.empty();
-    Optional<Inputs> inputs = read.inputs();
+    Optional<Inputs> inputs = read.runnable();
     if (inputs.isPresent() && inputs.get().program().sharding().isDeclared() && !isProved(read)) {
       switch (KeyIndependence.check(inputs.get().program())) {
         case IndependenceVerdict.Counterexample example ->
@@ -38,7 +45,7 @@ public record ShardingFindings(List<Finding> findings, Optional<String> inconclu
 
   /** Whether the checker has proved the file's {@code sharded by} clauses, which need no test. */
   public static boolean isProved(ReadResult read) {
-    return read.inputs()
+    return read.runnable()
         .map(Inputs::program)
         .filter(program -> program.sharding().isDeclared() && program.service().isPresent())
         .isPresent();

@@ -29,4 +29,9 @@ public record Diagnostic(
   public boolean isError() {
     return code.severity() == DiagnosticCode.Severity.ERROR;
   }
+
+  /** Whether it keeps only a new program from running. */
+  public boolean isRefusal() {
+    return code.severity() == DiagnosticCode.Severity.REFUSAL;
+  }
 }

@@ -80,18 +80,18 @@ public enum DiagnosticCode {
   REPEATED_SEND("DED-0902", Severity.WARNING, "send without a trigger"),
   MESSAGE_CYCLE("DED-0903", Severity.WARNING, "possible infinite message loop"),
   GROWING_RELATION("DED-0904", Severity.WARNING, "relation grows without bound"),
-  COUNT_EQUALITY("DED-0905", Severity.WARNING, "count compared with =="),
-  CONSTANT_AS_VARIABLE("DED-0906", Severity.WARNING, "parameter or constant used as a variable"),
-  KEYS_INTERACT("DED-0907", Severity.WARNING, "keys of a sharded program interact"),
+  COUNT_EQUALITY("DED-0905", Severity.REFUSAL, "count compared with =="),
+  CONSTANT_AS_VARIABLE("DED-0906", Severity.REFUSAL, "parameter or constant used as a variable"),
+  KEYS_INTERACT("DED-0907", Severity.REFUSAL, "keys of a sharded program interact"),
   INVALID_ALLOW("DED-0908", Severity.WARNING, "code cannot be silenced"),
-  NOT_KEPT("DED-0909", Severity.WARNING, "keeps list omits consensus state"),
+  NOT_KEPT("DED-0909", Severity.REFUSAL, "keeps list omits consensus state"),
   ARGUMENT_TYPE("DED-0910", Severity.WARNING, "function argument of the wrong type"),
   QUADRATIC_JOIN("DED-0911", Severity.WARNING, "quadratic join"),
   UNBOUNDED_RANGE("DED-0912", Severity.WARNING, "range of unbounded size"),
-  SINGLE_USE("DED-0913", Severity.WARNING, "variable occurs only in a negation"),
-  DISTINCT_VALUES("DED-0914", Severity.WARNING, "equal values count once"),
+  SINGLE_USE("DED-0913", Severity.REFUSAL, "variable occurs only in a negation"),
+  DISTINCT_VALUES("DED-0914", Severity.REFUSAL, "equal values count once"),
   SILENCED_SEND("DED-0916", Severity.WARNING, "one rule silences another"),
-  EQUAL_EFFECTS("DED-0917", Severity.WARNING, "equal effects of different rows happen once");
+  EQUAL_EFFECTS("DED-0917", Severity.REFUSAL, "equal effects of different rows happen once");
 
   private final String code;
   private final Severity severity;
@@ -115,10 +115,13 @@ public enum DiagnosticCode {
 
   /**
    * Whether an {@code allow} comment can silence it. Keys that interact give wrong replies on
-   * shards, which is never intended.
+   * shards, and consensus state that is not kept loses writes. Neither is ever intended.
    */
   boolean canBeAllowed() {
-    return severity == Severity.WARNING && this != KEYS_INTERACT && this != INVALID_ALLOW;
+    return severity != Severity.ERROR
+        && this != KEYS_INTERACT
+        && this != NOT_KEPT
+        && this != INVALID_ALLOW;
   }
 
   /** A few words, the title of its page. */
@@ -128,7 +131,13 @@ public enum DiagnosticCode {
 
   /** How bad it is. */
   public enum Severity {
+    /** The program has no meaning, so nothing can run. */
     ERROR,
+    /**
+     * The program can run, but may give wrong results. Users see an error, except for a program
+     * that already has stored data.
+     */
+    REFUSAL,
     WARNING
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A comment on its own line covers the next statement, and a comment after code covers the
  * statements on its line. A component or test includes its statements. A comment at the {@code
- * program} header covers the whole program.
+ * program} header covers the whole program. An error can be allowed only for a single statement.
  */
 final class FileAllowances {
   private static final Pattern MARKER = Pattern.compile("allow[ \\t]+DED-");
@@ -36,6 +37,7 @@ final class FileAllowances {
   /** The end of each statement by its start. A statement extends to its next sibling. */
   private final NavigableMap<Long, Long> statements = new TreeMap<>();
 
+  private final Set<Long> componentStarts = new HashSet<>();
   private final Map<DiagnosticCode, List<Range>> ranges = new EnumMap<>(DiagnosticCode.class);
   private final Set<DiagnosticCode> everywhere = EnumSet.noneOf(DiagnosticCode.class);
   private final List<Diagnostic> problems = new ArrayList<>();
@@ -111,7 +113,10 @@ final class FileAllowances {
       long next = i + 1 < siblings.size() ? position(siblings.get(i + 1).span()) : end;
       statements.put(position(siblings.get(i).span()), next);
       switch (siblings.get(i)) {
-        case Declaration.Component component -> index(component.body(), next);
+        case Declaration.Component component -> {
+          componentStarts.add(position(component.span()));
+          index(component.body(), next);
+        }
         case Declaration.Test test ->
             index(
                 test.rules().stream().<Declaration>map(Declaration.RuleStatement::new).toList(),
@@ -127,9 +132,11 @@ final class FileAllowances {
     Map.Entry<Long, Long> statement =
         trailing ? statements.floorEntry(at) : statements.ceilingEntry(at);
     boolean atHeader = included.isEmpty() && (before == null || (trailing && statement == null));
+    boolean isBroad =
+        atHeader || (statement != null && componentStarts.contains(statement.getKey()));
     for (Matcher named = CODE.matcher(words); named.find(); ) {
       Span span = new Span(line, column + named.start(), named.group().length(), included);
-      Optional<DiagnosticCode> code = silenced(named.group(), span);
+      Optional<DiagnosticCode> code = silenced(named.group(), span, isBroad);
       if (code.isPresent() && atHeader) {
         everywhere.add(code.get());
       } else if (code.isPresent() && statement != null) {
@@ -141,23 +148,31 @@ final class FileAllowances {
     }
   }
 
-  /** Returns the warning of this code, or reports that there is none to silence. */
-  private Optional<DiagnosticCode> silenced(String name, Span span) {
+  /**
+   * Returns the diagnostic of this code, or reports that the comment cannot silence it.
+   *
+   * @param isBroad whether the comment covers a whole program or component
+   */
+  private Optional<DiagnosticCode> silenced(String name, Span span, boolean isBroad) {
     List<DiagnosticCode> possible =
         Arrays.stream(DiagnosticCode.values()).filter(DiagnosticCode::canBeAllowed).toList();
     Optional<DiagnosticCode> code =
         possible.stream().filter(one -> one.code().equals(name)).findFirst();
     if (code.isEmpty()) {
       String codes = String.join(", ", possible.stream().map(DiagnosticCode::code).toList());
-      problems.add(
-          new Diagnostic(
-              DiagnosticCode.INVALID_ALLOW,
-              span,
-              "`allow` cannot silence " + name,
-              Optional.of("it can silence " + codes),
-              List.of()));
+      report(span, "`allow` cannot silence " + name, "it can silence " + codes);
+    } else if (isBroad && code.get().severity() == DiagnosticCode.Severity.REFUSAL) {
+      report(
+          span,
+          "`allow` cannot silence " + name + " for a whole program or component",
+          "move the comment to each statement where the behavior is intended");
+      return Optional.empty();
     }
     return code;
+  }
+
+  private void report(Span span, String message, String help) {
+    problems.add(new Diagnostic(DiagnosticCode.INVALID_ALLOW, span, message, help));
   }
 
   private static long position(Span span) {

@@ -1,5 +1,6 @@
 package dev.dedalus.syntax;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,7 +42,7 @@ public record Finding(
     return new Finding(
         source(source, diagnostic.span()),
         diagnostic.code().code(),
-        diagnostic.isError(),
+        diagnostic.isError() || diagnostic.isRefusal(),
         diagnostic.span(),
         "",
         diagnostic.message(),
@@ -55,6 +56,13 @@ public record Finding(
   /** Returns the text that contains a position, which may be that of an included file. */
   private static SourceText source(SourceText program, Span span) {
     return span.included().map(file -> new SourceText(file.name(), file.text())).orElse(program);
+  }
+
+  /** Whether its code is one that keeps only a new program from running. */
+  public boolean isRefusal() {
+    return Arrays.stream(DiagnosticCode.values())
+        .anyMatch(
+            one -> one.severity() == DiagnosticCode.Severity.REFUSAL && one.code().equals(code));
   }
 
   /** Returns this finding as a warning. */

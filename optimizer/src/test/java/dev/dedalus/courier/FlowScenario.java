@@ -143,7 +143,7 @@ enum FlowScenario {
     SENDS.forEach(one ->
         rules.append(send("%s{key, from, n}, %s".formatted(one.get(0), one.get(2)), one.get(1))));
     return """
-    // allow DED-0901, DED-0902, DED-0904, DED-0905, DED-0912, DED-0917: generated
+    // allow DED-0901, DED-0902, DED-0904, DED-0912: generated
     program flows;
     request start(key: int, kind: int, to: int, count: int in 1..999, n: int) sharded by key -> done;
     request mute(key: int) sharded by key -> done;

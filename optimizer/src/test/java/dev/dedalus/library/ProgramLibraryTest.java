@@ -32,9 +32,9 @@ class ProgramLibraryTest {
           entry(
               "benchmark/set-monotone",
               List.of(
-                  "DED-0904 the program 16", "DED-0904 the program 21", "DED-0904 the program 28")),
-          // Keys, and a count that must ignore a chunk that arrives twice.
-          entry("chain", List.of("DED-0914 the program 185")));
+                  "DED-0904 the program 16",
+                  "DED-0904 the program 21",
+                  "DED-0904 the program 28")));
 
   @Test
   void listsExactlyTheFilesThatThereAre() throws IOException {

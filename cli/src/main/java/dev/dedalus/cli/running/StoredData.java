@@ -61,6 +61,14 @@ public record StoredData(
     return new StoredData(location, plan.placement().shards(), Optional.of(plan), lostNode);
   }
 
+  /** Whether the program of these inputs wrote the data, with any revision of the library. */
+  public boolean isOf(Inputs inputs) {
+    return plan.filter(stored ->
+            stored.programText().equals(ProgramText.of(inputs.program()))
+                || LibraryChange.explains(stored, inputs))
+        .isPresent();
+  }
+
   /** Returns the inputs for the next plan of this data, which has WALs and no fewer shards. */
   public Inputs adapt(Inputs inputs) {
     Inputs logged = inputs.logged();

@@ -52,6 +52,7 @@ class BackgroundOverloadIT {
             alarms{by: "test", key, due} :+ schedule{by: "test", from, due}, key in from..from + 4999.
             note{key, body: "", work: 0} :~ fired alarms{key}.
             seen{key, n: n + 1} :+ note{key}, seen{key, n else 0}.
+            // allow DED-0917: the rule only burns time
             note{key, body, work} :~ note{key, body, work}, a in 1..work, b in 1..work, a + b < 0.
             reject("invalid", "unwanted") :~ note{work: -1}.
             touched{by} :+ touch{by}.

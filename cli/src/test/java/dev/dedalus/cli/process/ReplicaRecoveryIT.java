@@ -63,6 +63,7 @@ class ReplicaRecoveryIT {
       }
       component replica[2] survives 1 ready paxos::joined {
         include "lib/paxos/machine.ded" as paxos;
+        // allow DED-0914: the values differ
         paxos::answer(c, id, sum(i)) :- paxos::act(_, c, id, n), i in 0..n.
         summed@c(id, a)         :~ paxos::result(c, id, a).
         snapshot@r(lo, hi, s)   :~ paxos::serves(r, lo, hi, s).

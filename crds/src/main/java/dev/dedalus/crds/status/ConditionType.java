@@ -25,6 +25,9 @@ public enum ConditionType {
   UpToDate(
       "The protocol has finished its [upgrade](../operate/upgrades.md) to the operator's node image"
           + " and library revision, and its plan is safe. This condition does not affect readiness."),
+  ProgramDiagnostics(
+      "The checker has found problems in the spec's program, which runs nevertheless. The condition"
+          + " is absent otherwise, and does not affect readiness."),
   LastBackupSucceeded(
       "The most recent backup of `spec.backup` was stored. This condition does not affect"
           + " readiness."),

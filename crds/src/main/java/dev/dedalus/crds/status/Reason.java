@@ -380,6 +380,16 @@ public enum Reason {
       "Pods run an image from before 0.6.0. The operator leaves them alone, and only renews their"
           + " certificates.",
       "See [Pods before 0.6.0](../operate/upgrades.md#pods-before-060)."),
+  ProgramErrors(
+      ConditionType.ProgramDiagnostics,
+      "The program may give wrong results, and runs only because it already has data. The message"
+          + " lists the first errors.",
+      "Correct the program. Its [next change](../write/language.md#errors-in-a-running-program) is"
+          + " refused without that correction."),
+  ProgramWarnings(
+      ConditionType.ProgramDiagnostics,
+      "The program has warnings. The message lists the first ones.",
+      "Correct them, or [silence them](../write/language.md#silencing-warnings)."),
   LastBackupSucceeded(ConditionType.LastBackupSucceeded, "The most recent backup was stored."),
   LastBackupFailed(
       ConditionType.LastBackupSucceeded,

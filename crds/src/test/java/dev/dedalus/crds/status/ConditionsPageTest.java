@@ -45,7 +45,15 @@ class ConditionsPageTest {
 
   private static String introduction(ConditionType type) {
     return switch (type) {
-      case Ready, Reconciling, Stalled, PlanAccepted, Degraded, HostRedundant, Paused, UpToDate ->
+      case Ready,
+          Reconciling,
+          Stalled,
+          PlanAccepted,
+          Degraded,
+          HostRedundant,
+          Paused,
+          UpToDate,
+          ProgramDiagnostics ->
           "";
       case TlsReady ->
           """

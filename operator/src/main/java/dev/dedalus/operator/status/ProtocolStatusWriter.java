@@ -24,6 +24,8 @@ import dev.dedalus.operator.scale.GoalReport;
 import dev.dedalus.operator.scale.ScaledSpec;
 import dev.dedalus.operator.tls.TlsReport;
 import dev.dedalus.operator.upgrade.UpgradeReport;
+import dev.dedalus.operator.validate.ProgramSummary;
+import dev.dedalus.operator.validate.Validated;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -75,6 +77,9 @@ public final class ProtocolStatusWriter {
                 tls,
                 scaled.goal(),
                 upgrade,
+                scaled.validated() instanceof Validated.Valid valid
+                    ? Optional.of(valid.program())
+                    : Optional.empty(),
                 addBackups);
     ProtocolStatus status = build.apply(sets());
     if (isReady(status) && !isReady(protocol.getStatus())) {
@@ -176,7 +181,13 @@ public final class ProtocolStatusWriter {
     Optional<GoalReport> unchanged =
         before.condition(ConditionType.GoalMet).map(_ -> GoalReport.measuring(true));
     ProtocolStatus status =
-        build(inputs, Optional.empty(), unchanged, Optional.empty(), UnaryOperator.identity());
+        build(
+            inputs,
+            Optional.empty(),
+            unchanged,
+            Optional.empty(),
+            Optional.empty(),
+            UnaryOperator.identity());
     return hasChanged(status)
         ? ErrorStatusUpdateControl.patchStatus(patch(protocol, status))
         : ErrorStatusUpdateControl.noStatusUpdate();
@@ -187,12 +198,14 @@ public final class ProtocolStatusWriter {
       Optional<TlsReport> tls,
       Optional<GoalReport> goal,
       Optional<UpgradeReport> upgrade,
+      Optional<ProgramSummary> program,
       UnaryOperator<ProtocolStatus> addBackups) {
     Instant now = clock.instant();
     ProtocolStatus status = StatusBuilder.of(inputs, now);
     status = TlsCondition.add(status, inputs.before(), tls, now);
     status = GoalCondition.add(status, inputs.before(), goal, now);
     status = UpgradeCondition.add(status, inputs.before(), upgrade, now);
+    status = ProgramCondition.add(status, inputs.before(), program, now);
     PodZones zones = PodZones.of(context.getSecondaryResources(EndpointSlice.class));
     status = addBackups.apply(ZoneCondition.add(status, inputs, zones, specHas("zones"), now));
     return specHas("backup") ? BackupCondition.add(status, inputs.before(), now) : status;

@@ -55,6 +55,8 @@ final class StatusEvents {
         .ifPresent(one -> events.add(new ProtocolEvent(true, one.reason(), one.message())));
     turned(before, after, ConditionType.Degraded)
         .ifPresent(one -> events.add(new ProtocolEvent(true, one.reason(), one.message())));
+    turned(before, after, ConditionType.ProgramDiagnostics)
+        .ifPresent(one -> events.add(new ProtocolEvent(true, one.reason(), one.message())));
     TlsCondition.warning(before, after).ifPresent(events::add);
     ZoneCondition.warning(before, after).ifPresent(events::add);
     turned(before, after, ConditionType.Ready)

@@ -5,7 +5,7 @@ import dev.dedalus.plan.Goals;
 
 /** The result of checking a spec together with its program. */
 public sealed interface CheckOutcome {
-  /** The spec can be planned. */
+  /** The spec can be planned, unless its program is new and has refusals. */
   record Passed(ProgramSummary program, Goals goals) implements CheckOutcome {}
 
   /** The spec or the program has an error, or the check exceeded a limit. */

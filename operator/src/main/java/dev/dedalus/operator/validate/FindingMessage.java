@@ -2,6 +2,7 @@ package dev.dedalus.operator.validate;
 
 import dev.dedalus.syntax.Finding;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Formats findings as a condition's message: code, location, problem and remedy. */
 public final class FindingMessage {
@@ -9,17 +10,15 @@ public final class FindingMessage {
 
   private FindingMessage() {}
 
-  /** Of the first few errors, and how many more there are. */
+  /** Of the first few, and how many more there are. */
   static String of(List<Finding> findings) {
-    List<Finding> errors = findings.stream().filter(Finding::error).toList();
-    StringBuilder text = new StringBuilder();
-    for (Finding error : errors.subList(0, Math.min(SHOWN_MAX, errors.size()))) {
-      text.append(text.isEmpty() ? "" : "\n").append(of(error));
-    }
-    if (errors.size() > SHOWN_MAX) {
-      text.append("\nand ").append(errors.size() - SHOWN_MAX).append(" more");
-    }
-    return text.toString();
+    String shown =
+        findings.stream()
+            .limit(SHOWN_MAX)
+            .map(FindingMessage::of)
+            .collect(Collectors.joining("\n"));
+    int more = findings.size() - SHOWN_MAX;
+    return more > 0 ? shown + "\nand " + more + " more" : shown;
   }
 
   /** Of one: {@code DED-0142 at line 12, column 5: ...; help: ...}. */

@@ -5,6 +5,7 @@ import dev.dedalus.crds.manifest.ManifestReader;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.inputs.ManifestInputs;
 import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.inputs.ShardingFindings;
 import dev.dedalus.syntax.Finding;
 import java.util.List;
 
@@ -14,18 +15,21 @@ public final class ProgramChecker {
 
   /** Checks a request. */
   public CheckOutcome check(CheckRequest request) {
-    ReadResult reading = read(request);
+    ReadResult reading = ShardingFindings.addTo(compile(request));
+    List<Finding> errors = reading.findings().stream().filter(Finding::error).toList();
     return reading
-        .inputs()
+        .runnable()
         .<CheckOutcome>map(
-            inputs -> new CheckOutcome.Passed(ProgramSummary.of(inputs), inputs.goals()))
-        .orElseGet(() ->
-            new CheckOutcome.Failed(
-                reason(reading.findings()), FindingMessage.of(reading.findings())));
+            inputs -> new CheckOutcome.Passed(ProgramSummary.of(inputs, reading), inputs.goals()))
+        .orElseGet(() -> new CheckOutcome.Failed(reason(errors), FindingMessage.of(errors)));
   }
 
-  /** Returns the planner's inputs, or the findings that prevent planning. */
+  /** Returns the planner's inputs for a request that {@link Validation} has admitted. */
   public ReadResult read(CheckRequest request) {
+    return compile(request).forStoredData();
+  }
+
+  private ReadResult compile(CheckRequest request) {
     Manifest manifest =
         Validation.unplaced(
             ManifestReader.read("spec", request.manifest()).manifest().orElseThrow());
@@ -35,10 +39,11 @@ public final class ProgramChecker {
         manifest, request.configMap(), request.revision(), check -> programs.of(hash, check));
   }
 
-  private static Reason reason(List<Finding> findings) {
-    List<Finding> errors = findings.stream().filter(Finding::error).toList();
+  private static Reason reason(List<Finding> errors) {
     boolean inProgram =
-        errors.stream().anyMatch(one -> one.path().isEmpty() || one.path().endsWith(".inline"));
+        errors.stream()
+            .filter(one -> !one.isRefusal())
+            .anyMatch(one -> one.path().isEmpty() || one.path().endsWith(".inline"));
     return inProgram ? Reason.ProgramInvalid : Reason.SpecInvalid;
   }
 }

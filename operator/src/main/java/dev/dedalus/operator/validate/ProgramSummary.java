@@ -3,6 +3,7 @@ package dev.dedalus.operator.validate;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.inputs.Inputs;
+import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.PlanHash;
@@ -10,11 +11,13 @@ import dev.dedalus.plan.ProgramText;
 import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.syntax.Finding;
 import dev.dedalus.value.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The facts that a reconcile needs about a checked program, which stays in the planner process.
@@ -24,6 +27,8 @@ import java.util.TreeMap;
  * @param sharded whether the program declares {@code sharded by}
  * @param clientColumns the columns of type {@code client} in each request and channel
  * @param shardedSchema the schema with two shards, if the program is sharded and durable
+ * @param refusals the errors that keep only a new program from running, as a message
+ * @param warnings the warnings about the user's own text, as a message
  */
 public record ProgramSummary(
     String hash,
@@ -31,8 +36,10 @@ public record ProgramSummary(
     Map<String, Double> workload,
     boolean sharded,
     Map<String, List<String>> clientColumns,
-    Optional<DurableSchema> shardedSchema) {
-  static ProgramSummary of(Inputs inputs) {
+    Optional<DurableSchema> shardedSchema,
+    Optional<String> refusals,
+    Optional<String> warnings) {
+  static ProgramSummary of(Inputs inputs, ReadResult reading) {
     CheckedProgram program = inputs.program();
     Map<String, JsonNode> parameters = new TreeMap<>();
     program.parameters().forEach((name, value) -> parameters.put(name, JsonValues.write(value)));
@@ -47,7 +54,14 @@ public record ProgramSummary(
         clientColumns(program),
         sharded && program.durable()
             ? Optional.of(DurableSchema.of(Placement.asWritten(program).withShards(2)))
-            : Optional.empty());
+            : Optional.empty(),
+        message(reading, Finding::error),
+        message(reading, finding -> !finding.error() && !reading.isLibraryProgram()));
+  }
+
+  private static Optional<String> message(ReadResult reading, Predicate<Finding> isShown) {
+    List<Finding> shown = reading.findings().stream().filter(isShown).toList();
+    return Optional.of(FindingMessage.of(shown)).filter(_ -> !shown.isEmpty());
   }
 
   private static Map<String, List<String>> clientColumns(CheckedProgram program) {

@@ -104,13 +104,31 @@ public final class Validation {
             .isPresent();
     return switch (outcome) {
       case CheckOutcome.Passed(var program, var goals) ->
-          new Validated.Valid(
-              spec, request, program, goals, InputsHash.withRevision(hash, request.revision()));
+          admit(
+              new Validated.Valid(
+                  spec, request, program, goals, InputsHash.withRevision(hash, request.revision())),
+              stored);
       case CheckOutcome.Failed(Reason reason, String message) ->
           ranBefore && reason == Reason.ProgramInvalid
               ? new Validated.Uncompilable(spec, message)
               : new Validated.Invalid(reason, message);
     };
+  }
+
+  /** Refusals apply only to a program without stored data, which they would otherwise lock away. */
+  private static Validated admit(Validated.Valid valid, Optional<PlanResource> stored) {
+    boolean hasData =
+        stored
+            .map(plan -> valid.isProgramOf(plan) || valid.isSpecOf(plan))
+            .orElse(
+                valid.spec().restore() != null
+                    || valid.source().revision().equals(LibraryRevision.FIRST));
+    return valid
+        .program()
+        .refusals()
+        .filter(_ -> !hasData)
+        .<Validated>map(message -> new Validated.Invalid(Reason.ProgramInvalid, message))
+        .orElse(valid);
   }
 
   /** Nobody wrote the text that places would lead into: problems have the fields' paths. */

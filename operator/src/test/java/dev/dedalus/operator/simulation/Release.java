@@ -6,8 +6,10 @@ import dev.dedalus.operator.Samples;
 import dev.dedalus.operator.build.Platform;
 import dev.dedalus.operator.plan.OperatorSettings;
 import dev.dedalus.operator.plan.PlanSearch;
+import dev.dedalus.operator.validate.CheckOutcome;
 import dev.dedalus.operator.validate.CheckRequest;
 import dev.dedalus.operator.validate.ProgramChecks;
+import dev.dedalus.operator.validate.ProgramSummary;
 import dev.dedalus.operator.validate.Validated;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.lang.module.ModuleDescriptor.Version;
@@ -61,6 +63,31 @@ record Release(String image, ProgramChecks checks, PlanSearch search, int concur
                 routers,
                 cancellation),
         concurrentUpgrades);
+  }
+
+  /** Returns a release that admits every program that can run. */
+  Release withoutRefusals() {
+    return new Release(
+        image,
+        (protocol, request) -> checks.ask(protocol, request).map(Release::admitted),
+        search,
+        concurrentUpgrades);
+  }
+
+  private static CheckOutcome admitted(CheckOutcome outcome) {
+    return outcome instanceof CheckOutcome.Passed(var program, var goals)
+        ? new CheckOutcome.Passed(
+            new ProgramSummary(
+                program.hash(),
+                program.parameters(),
+                program.workload(),
+                program.sharded(),
+                program.clientColumns(),
+                program.shardedSchema(),
+                Optional.empty(),
+                Optional.empty()),
+            goals)
+        : outcome;
   }
 
   OperatorSettings settings() {

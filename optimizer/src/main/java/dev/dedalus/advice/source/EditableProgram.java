@@ -2,8 +2,10 @@ package dev.dedalus.advice.source;
 
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
+import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.IncludedText;
 import dev.dedalus.syntax.IncludedTexts;
 import dev.dedalus.syntax.ParsedProgram;
@@ -124,7 +126,9 @@ public final class EditableProgram {
   private Optional<EditableProgram> check(ProgramTexts next) {
     return Parser.parse(next.main().name(), next.main().text())
         .program()
-        .flatMap(parsed -> Checker.check(parsed, next.parameters(), next.files()).program())
+        .map(parsed -> Checker.check(parsed, next.parameters(), next.files()))
+        .filter(result -> result.diagnostics().stream().noneMatch(Diagnostic::isRefusal))
+        .flatMap(CheckResult::program)
         .map(program ->
             new EditableProgram(checked.durable() ? program.logged() : program.ephemeral(), next));
   }

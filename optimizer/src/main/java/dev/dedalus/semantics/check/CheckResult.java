@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * What the checker found.
  *
- * @param program present exactly when no diagnostic is an error
+ * @param program present exactly when no diagnostic is an error; refusals do not count
  */
 public record CheckResult(Optional<CheckedProgram> program, List<Diagnostic> diagnostics) {
   public CheckResult {

@@ -20,6 +20,7 @@ final class DiagnosticCollector {
   private final List<Diagnostic> found = new ArrayList<>();
   private final Set<String> seen = new HashSet<>();
   private boolean errors;
+  private boolean refusals;
   private Optional<AllowComments> allowed = Optional.empty();
 
   /** Omits the warnings that these comments silence from now on, and reports invalid comments. */
@@ -32,9 +33,13 @@ final class DiagnosticCollector {
   void add(
       DiagnosticCode code, Span span, String message, String help, Diagnostic.Related... related) {
     errors |= code.severity() == DiagnosticCode.Severity.ERROR;
-    if (isFull() || allowed.filter(comments -> comments.allows(code, span)).isPresent()) {
+    // Warnings must not crowd out the reason why a program is refused.
+    boolean isFirstRefusal = code.severity() == DiagnosticCode.Severity.REFUSAL && !refusals;
+    if ((isFull() && !isFirstRefusal)
+        || allowed.filter(comments -> comments.allows(code, span)).isPresent()) {
       return;
     }
+    refusals |= isFirstRefusal;
     String file = span.included().map(IncludedText::name).orElse("");
     String place =
         file + ":" + span.line() + ":" + span.column() + ":" + code.code() + ":" + message;

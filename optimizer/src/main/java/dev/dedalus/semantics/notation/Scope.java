@@ -200,7 +200,9 @@ final class Scope {
   }
 
   void report(DiagnosticCode code, Span span, String message, String help) {
+    // Comments may yet allow the earlier refusals, so none is dropped.
     if (!isFull()
+        || code.severity() == DiagnosticCode.Severity.REFUSAL
         || (code.severity() == DiagnosticCode.Severity.ERROR && !diagnostics.getLast().isError())) {
       diagnostics.add(new Diagnostic(code, span, message, help));
     }

@@ -24,7 +24,7 @@ public sealed interface IndependenceVerdict {
       lines = List.copyOf(lines);
     }
 
-    /** Returns the warning that {@code dedalus check} prints. */
+    /** Returns the diagnostic that refuses the program. */
     public Diagnostic diagnostic() {
       String example = lines.stream().map(line -> "\n    " + line).collect(Collectors.joining());
       String help =

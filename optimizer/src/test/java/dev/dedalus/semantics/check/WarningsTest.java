@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -117,6 +119,37 @@ class WarningsTest {
     assertEquals(
         List.of(1), diagnostics(program, file).stream().map(one -> one.span().line()).toList());
     assertEquals(List.of(), diagnostics("// allow DED-0902\n" + program, file));
+  }
+
+  @Test
+  void aRefusalCanBeAllowedOnlyOnItsStatement() {
+    String text =
+        """
+        %s
+        program p; request ask(id: int) -> free; reply free(id: int);
+        %s
+        component s {
+          fact used(1).
+          %s
+          free@c(id) :~ ask(c, id), !used(di).
+        }
+        """;
+    String allow = "// allow DED-0913";
+
+    assertEquals(List.of("DED-0908", "DED-0913"), codes(text.formatted(allow, "", "")));
+    assertEquals(List.of("DED-0908", "DED-0913"), codes(text.formatted("", allow, "")));
+    assertEquals(List.of(), codes(text.formatted("", "", allow)));
+  }
+
+  @Test
+  void warningsDoNotCrowdOutARefusal() {
+    String unused =
+        IntStream.range(0, 1_001)
+            .mapToObj("table t%d(n: int);"::formatted)
+            .collect(Collectors.joining("\n"));
+    String rule = "fact used(1). done@c(id) :~ put(c, id, _), !used(di).";
+
+    assertTrue(codes(server(unused + rule)).contains("DED-0913"));
   }
 
   @Test
