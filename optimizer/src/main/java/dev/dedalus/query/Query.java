@@ -99,8 +99,8 @@ public final class Query {
   /**
    * Passes each row of the result to a sink, once and in no particular order.
    *
-   * @throws QueryException if the query exceeds {@code bytesMax} or a limit of a step, or a
-   *     function throws
+   * @throws QueryException if the query exceeds {@code bytesMax} or a limit of a step, or an
+   *     operation fails
    */
   public void run(TableSource source, long bytesMax, TableSource.Sink result) throws IOException {
     if (rule.isEmpty()) {

@@ -14,6 +14,7 @@ import dev.dedalus.semantics.TermTree;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.semantics.notation.Notation;
+import dev.dedalus.semantics.replicated.QueryFailures;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
@@ -31,12 +32,15 @@ import dev.dedalus.syntax.Term;
 import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
@@ -67,7 +71,7 @@ final class QueryRule {
     CheckResult checked = Checker.checkForErrors(source, program.parameters());
     requireValid(checked.diagnostics());
     checkAggregates(programOf(program.source(), tables, table -> table.key(program)));
-    Placement placement = Placement.asWritten(checked.program().orElseThrow());
+    Placement placement = Placement.asWritten(withFailures(checked.program().orElseThrow()));
     PhysicalNode node = placement.nodes().getFirst();
     if (tables.stream().noneMatch(this::reads)) {
       throw new QueryException("the query reads no table");
@@ -80,6 +84,25 @@ final class QueryRule {
                 .map(Relation.Column::type)
                 .toList());
     this.function = StepFunction.of(placement, node, StepSettings.STANDARD);
+  }
+
+  private CheckedProgram withFailures(CheckedProgram program) throws QueryException {
+    List<Rule> added =
+        QueryFailures.of(program)
+            .orElseThrow(() ->
+                new QueryException("the query has too many operations that can fail; split it"));
+    if (added.isEmpty()) {
+      return program;
+    }
+    List<Declaration> declarations = new ArrayList<>(program.source().declarations());
+    Declaration.Component component = (Declaration.Component) declarations.removeLast();
+    List<Declaration> body = new ArrayList<>(component.body());
+    added.forEach(one -> body.add(new Declaration.RuleStatement(one)));
+    declarations.add(component.withBody(body));
+    CheckResult checked =
+        Checker.checkLowered(program.source().withDeclarations(declarations), program.parameters());
+    requireValid(checked.diagnostics());
+    return checked.program().orElseThrow();
   }
 
   /**
@@ -221,6 +244,8 @@ final class QueryRule {
 
   void evaluate(List<Fact> facts, TableSource.Sink result) throws IOException {
     Set<Row> rows = new TreeSet<>();
+    SortedSet<Row> failures = new TreeSet<>();
+    Map<String, Set<Row>> byRelation = Map.of(RESULT, rows, QueryFailures.RELATION, failures);
     try {
       var _ =
           function.tick(
@@ -228,13 +253,18 @@ final class QueryRule {
               new TickListener() {
                 @Override
                 public void changed(Catalog.Role role, String relation, Row row, int sign) {
-                  if (role == Catalog.Role.RELATION && relation.equals(RESULT)) {
-                    var _ = sign > 0 ? rows.add(row) : rows.remove(row);
+                  Set<Row> changed = byRelation.get(relation);
+                  if (role == Catalog.Role.RELATION && changed != null) {
+                    var _ = sign > 0 ? changed.add(row) : changed.remove(row);
                   }
                 }
               });
     } catch (StepException | FunctionException failed) {
       throw new QueryException("the query failed: " + failed.getMessage());
+    }
+    if (!failures.isEmpty()) {
+      throw new QueryException(
+          "the query failed: " + ((Value.StringValue) failures.first().get(0)).value());
     }
     for (Row row : rows) {
       result.add(row);

@@ -79,6 +79,38 @@ n(home.city, sum(user; home)) :- people{user, home} | [home.city, sum(user; home
     assertEquals(rows, rows(text, 4, Query.BYTES_MAX).toString());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+n(sum(v; user)) :- people{user}, v = 9223372036854775807 | `sum(v; user)` overflows
+n(count(user), sum(v; user)) :- people{user}, v = -4611686018427387904 | `sum(v; user)` overflows
+n(home.city, sum(v; user)) :- people{user, home}, v = 4611686018427387904 | `sum(v; user)` overflows
+people{user}, n = user * 4611686018427387904 | `user * 4611686018427387904` overflows
+people{user}, user + 9223372036854775806 > 0 | `user + 9223372036854775806` overflows
+people{user}, n = 6 / user | `6 / user` divides by zero or overflows
+""")
+  void anOperationWithoutAnExactResultFailsTheQuery(String text, String cause) {
+    assertEquals(
+        "the query failed: " + cause,
+        assertThrows(QueryException.class, () -> rows(text, 4, Query.BYTES_MAX)).getMessage());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+people{user}, n = 6 / user, user > 1 | [(2, 3), (3, 2)]
+n(sum(v; user)) :- people{user}, v = (1 - user / 2 * 2) * 9223372036854775807 | [(0)]
+n(sum(v; user)) :- people{user}, v = 2305843009213693951 | [(9223372036854775804)]
+n(sum(user + floor; user)) :- people{user}, people{user: user + 3, home: {floor}} | [(3)]
+""")
+  void onlyTheOperationsThatTheResultNeedsCanFail(String text, String rows) throws IOException {
+    assertEquals(rows, rows(text, 4, Query.BYTES_MAX).toString());
+  }
+
   @Test
   void recordsKeepTheirMembersAndReplicasWithoutALogNameTheirNode() throws IOException {
     assertEquals(

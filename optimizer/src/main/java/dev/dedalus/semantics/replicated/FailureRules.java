@@ -3,7 +3,6 @@ package dev.dedalus.semantics.replicated;
 import dev.dedalus.semantics.BodyFlow;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.StrictMatcher;
-import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
@@ -12,7 +11,6 @@ import dev.dedalus.syntax.Limits;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
-import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,8 +39,6 @@ public final class FailureRules {
 
   /** The limit of the sets of columns by which one view can fail. */
   private static final int PATTERNS_MAX = 32;
-
-  private static final long HIGH_UNIT = 1L << 32;
 
   private final ReplicatedService service;
   private final BodyFlow flow;
@@ -115,7 +111,10 @@ public final class FailureRules {
     List<Rule> out = new ArrayList<>();
     for (Term column : rule.head().arguments()) {
       if (column instanceof Term.Aggregate sum && sum.kind() == Term.AggregateKind.SUM) {
-        cases.add(overflow(sum, guarded, "self::sum::n" + number + "_" + out.size(), out));
+        SumOverflow overflow =
+            new SumOverflow(sum, rule, isOnlyRule(guarded), number + "_" + out.size());
+        out.addAll(overflow.rules());
+        cases.add(new FailureCases.Case(overflow.condition(), detail(sum, rule)));
       }
     }
     for (FailureCases.Case one : cases) {
@@ -150,7 +149,7 @@ public final class FailureRules {
     List<Term> columns = head.arguments();
     return IntStream.range(0, columns.size())
         .filter(i ->
-            isCopied(columns.get(i))
+            SumOverflow.isCopied(columns.get(i))
                 && columns.stream()
                     .allMatch(other ->
                         !(other instanceof Term.Aggregate one)
@@ -158,21 +157,6 @@ public final class FailureRules {
                             || one.keys().contains(columns.get(i))))
         .boxed()
         .toList();
-  }
-
-  private static boolean isCopied(Term column) {
-    return !(column instanceof Term.Aggregate)
-        && TermTree.computed(column).isEmpty()
-        && withoutSets(column).equals(column);
-  }
-
-  /** A constant set may have no type without its column, and tells no rows of a rule apart. */
-  private static Term withoutSets(Term term) {
-    return switch (term) {
-      case Term.Constant(Value.SetValue _, _), Term.Named(_, Value.SetValue _, _) -> Trees.tuple(0);
-      case Term.Tuple tuple -> TermTree.replaceChildren(tuple, FailureRules::withoutSets);
-      default -> term;
-    };
   }
 
   private BodyItem.Literal failedRows(Rule.Head head, List<Integer> columns, Set<String> bound) {
@@ -200,79 +184,10 @@ public final class FailureRules {
     return Trees.atom(name, columns.stream().map(row.arguments()::get).toList());
   }
 
-  /**
-   * A wrapped sum is exact whenever the true sum fits, in any order of the additions. The sum of
-   * the upper halves cannot overflow. It is within n + 1 of the upper half of an exact sum of n
-   * values, and otherwise about a multiple of 2^32 away. Values below 2^32 add nothing to it, and
-   * cannot overflow by themselves.
-   */
-  private FailureCases.Case overflow(
-      Term.Aggregate sum, ReplicatedService.ServiceRule guarded, String name, List<Rule> out) {
-    Rule rule = guarded.rule();
-    List<Term> group =
-        TermTree.of(rule.head()).stream()
-            .filter(term -> !(term instanceof Term.Aggregate))
-            .toList();
-    Term halves =
-        new Term.Aggregate(
-            sum.kind(),
-            List.of(upperHalf(sum.arguments().getFirst())),
-            Trees.flatten(Term.class, sum.arguments(), sum.keys()),
-            sum.span());
-    List<Term> keys = group.stream().map(FailureRules::withoutSets).toList();
-    // Each sum has a relation of its own, because only then does the engine maintain it without a
-    // scan of the group.
-    out.add(
-        Rule.deriving(
-            BodyItem.Literal.of(
-                name + "::upper", Trees.flatten(Term.class, keys, halves), rule.span()),
-            Trees.flatten(
-                BodyItem.class, rule.body(), isNotZero(upperHalf(sum.arguments().getFirst())))));
-    List<Term> joined =
-        IntStream.range(0, group.size())
-            .<Term>mapToObj(
-                i -> isCopied(group.get(i)) ? group.get(i) : Trees.variable("self::group" + i))
-            .toList();
-    Term wrapped = Trees.variable("self::wrapped");
-    Term upper = Trees.variable("self::upper");
-    BodyItem.Literal total = Trees.atom(name, joined, wrapped);
-    if (holdsOnly(sum, guarded)) {
-      total =
-          Trees.atom(
-              guarded.head(),
-              rule.head().arguments().stream()
-                  .map(term -> term.equals(sum) ? wrapped : term)
-                  .toList());
-    } else {
-      out.add(
-          Rule.deriving(
-              BodyItem.Literal.of(name, Trees.flatten(Term.class, keys, sum), rule.span()),
-              rule.body()));
-    }
-    Term distance = Trees.compute(upper, Term.Operator.SUBTRACT, upperHalf(wrapped));
-    return new FailureCases.Case(
-        List.of(
-            Trees.atom(name + "::upper", joined, upper),
-            total,
-            isNotZero(Trees.compute(distance, Term.Operator.DIVIDE, Trees.tuple(HIGH_UNIT / 2)))),
-        detail(sum, rule));
-  }
-
-  /** Whether the rule's own relation has exactly one row for each group, with this sum. */
-  private boolean holdsOnly(Term sum, ReplicatedService.ServiceRule guarded) {
+  private boolean isOnlyRule(ReplicatedService.ServiceRule guarded) {
     return guarded.effect() == ReplicatedService.Effect.DERIVE
-        && guarded.rule().head().arguments().stream()
-            .allMatch(term -> term.equals(sum) || isCopied(term))
         && service.rules().stream().filter(other -> other.head().equals(guarded.head())).count()
             == 1;
-  }
-
-  private static BodyItem isNotZero(Term number) {
-    return Trees.compare(number, BodyItem.Comparator.NOT_EQUAL, Trees.tuple(0));
-  }
-
-  private static Term upperHalf(Term number) {
-    return Trees.compute(number, Term.Operator.DIVIDE, Trees.tuple(HIGH_UNIT));
   }
 
   private Term detail(Term operation, Rule rule) {
@@ -283,6 +198,6 @@ public final class FailureRules {
 
   /** Whether a rule is not one of those that this class adds. */
   static boolean isWritten(ReplicatedService.ServiceRule rule) {
-    return !rule.head().startsWith(FAILURE) && !rule.head().startsWith("self::sum::");
+    return !rule.head().startsWith(FAILURE) && !rule.head().startsWith(SumOverflow.PREFIX);
   }
 }
