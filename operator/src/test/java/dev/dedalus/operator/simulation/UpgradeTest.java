@@ -40,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a protocol of an earlier release does when only the operator is upgraded. */
+@Tag("tier-2")
 class UpgradeTest {
   private static final String STORE = ShardedStore.withPods(ShardedStore.SMALL);
   private static final String WRITES = "program: {library: quorum-write}, goals: {maxPods: 6}";
@@ -288,7 +289,6 @@ class UpgradeTest {
   }
 
   @Test
-  @Tag("tier-2")
   void anUpgradeAddsNoShardsButANewGoalDoes() {
     deploy(FIRST_LIBRARY, 1, "program: {library: chain}, goals: {maxPods: 14}");
     cluster.install(Release.CURRENT);
@@ -325,7 +325,6 @@ class UpgradeTest {
   }
 
   @Test
-  @Tag("tier-2")
   void tooFewPodsBlockOnlyTheMigration() {
     deploy(FIRST_LIBRARY, 1, "program: {library: kv}, goals: {maxPods: 8}");
     cluster.install(Release.CURRENT);
