@@ -89,9 +89,14 @@ public final class Query {
     return program;
   }
 
+  /** Returns those {@link #warnings} that hold for all data. */
+  public List<String> ruleWarnings() {
+    return rule.map(QueryRule::warnings).orElse(List.of());
+  }
+
   /** Returns the reasons why the result may be incomplete. */
   public List<String> warnings(TableSource source) throws IOException {
-    List<String> warnings = new ArrayList<>(rule.map(QueryRule::warnings).orElse(List.of()));
+    List<String> warnings = new ArrayList<>(ruleWarnings());
     warnings.addAll(StoredLetters.warnings(program, source));
     return warnings;
   }

@@ -54,6 +54,12 @@ public final class BulkOptions {
   private boolean trims;
 
   @Option(
+      names = "--use-defaults",
+      description =
+          "Give a CSV cell with \"\" the field's default, like an empty cell without quotes.")
+  private boolean usesDefaults;
+
+  @Option(
       names = "--encoding",
       paramLabel = "NAME",
       description = "Encoding of a file without a byte order mark (default: UTF-8).")
@@ -159,6 +165,7 @@ public final class BulkOptions {
   private InputFile.Summary scan(InputFile input, RequestForm form, FieldDetails details)
       throws CommandException {
     try {
+      input.requireUnambiguous(form, details, usesDefaults);
       return input.scan(form, details);
     } catch (IOException invalid) {
       throw CommandException.input(

@@ -7,6 +7,7 @@ import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,7 +43,12 @@ final class CsvColumns {
     List<String> paths =
         form.fields().stream().flatMap(field -> paths(field.name(), details.type(field))).toList();
     for (int i = 0; i < header.size(); i++) {
-      String title = header.get(i).strip().replace(ExactColumns.MARK, "");
+      String title =
+          header
+              .get(i)
+              .strip()
+              .replace(ExactColumns.MARK, "")
+              .replace(ExactColumns.ESCAPED_MARK, "");
       if (title.isEmpty() || ignored.stream().anyMatch(one -> areAlike(one, title))) {
         continue;
       }
@@ -181,7 +187,7 @@ final class CsvColumns {
         .filter(_ -> columns.stream().allMatch(i -> cells.get(i).isEmpty() && !isExact(i)));
   }
 
-  /** Whether an empty cell in a column stands for a default that is not empty. */
+  /** Whether an empty cell in a column could be a value, but stands for another default. */
   boolean fillsEmptyCell(int column) {
     return !isExact(column)
         && form.fields().stream()
@@ -189,11 +195,22 @@ final class CsvColumns {
             .anyMatch(field ->
                 details.defaults().containsKey(field.name())
                     && !CellText.of(details.defaults().get(field.name()), details.type(field))
-                        .isEmpty());
+                        .isEmpty()
+                    && canBeEmpty(details.type(field)));
+  }
+
+  private static boolean canBeEmpty(DeclaredType type) {
+    return type.kind() != DeclaredType.Kind.BASIC
+        || type.stored() == Type.Basic.STRING
+        || type.stored() == Type.Basic.BYTES;
   }
 
   private boolean isExact(int column) {
-    return header.get(column).contains(ExactColumns.MARK);
+    return header.get(column).contains(ExactColumns.MARK) || isEscaped(column);
+  }
+
+  private boolean isEscaped(int column) {
+    return header.get(column).contains(ExactColumns.ESCAPED_MARK);
   }
 
   /** Returns a cell as a message quotes it. */
@@ -213,7 +230,8 @@ final class CsvColumns {
     }
     try {
       return isExact(at)
-          ? ExactColumns.parse(cells.get(at), type)
+          ? ExactColumns.parse(
+              isEscaped(at) ? ExactColumns.unescaped(cells.get(at)) : cells.get(at), type)
           : CellText.parse(cells.get(at), type);
     } catch (IllegalArgumentException wrong) {
       throw new IllegalArgumentException(

@@ -59,7 +59,8 @@ record CsvHeader(int line, CSVFormat format, CsvColumns columns) {
     return first;
   }
 
-  private static List<String> cells(String line, CSVFormat format) {
+  /** Splits one line, and returns no cells if its quotes are misplaced. */
+  static List<String> cells(String line, CSVFormat format) {
     try (CSVParser one = CSVParser.parse(line, format)) {
       return one.stream().flatMap(CSVRecord::stream).toList();
     } catch (IOException | UncheckedIOException notCsv) {

@@ -1,10 +1,8 @@
 package dev.dedalus.cli.bulk;
 
-import dev.dedalus.cli.query.ExactColumns;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -26,7 +24,6 @@ record CsvWarnings(InputFile file, CsvHeader header) {
     if (!file.trims()) {
       padding().ifPresent(warnings::add);
     }
-    replacedEmptyText().ifPresent(warnings::add);
     return warnings;
   }
 
@@ -69,27 +66,5 @@ record CsvWarnings(InputFile file, CsvHeader header) {
     return columns.isRequest(one)
         && columns.isRequest(other)
         && columns.read(one).equals(columns.read(other));
-  }
-
-  /** An export of another program, or of an earlier release, did not know of the default. */
-  private Optional<String> replacedEmptyText() throws IOException {
-    int[] filled =
-        IntStream.range(0, header.columns().width())
-            .filter(header.columns()::fillsEmptyCell)
-            .toArray();
-    try (CsvRecords records = file.records(header, file.trims())) {
-      for (var row = records.next(); filled.length > 0 && row.isPresent(); row = records.next()) {
-        for (int column : filled) {
-          if (column < row.get().texts().size()
-              && Objects.equals(row.get().parsed().get(column), "")) {
-            return Optional.of(
-                ("line %d has \"\" in column %d, which stands for the field's default;"
-                        + " for empty text, end the column's title with %s")
-                    .formatted(row.get().line(), column + 1, ExactColumns.MARK));
-          }
-        }
-      }
-      return Optional.empty();
-    }
   }
 }

@@ -50,6 +50,24 @@ record InputFile(Path path, Charset encoding, List<String> ignored, boolean trim
     return new CsvWarnings(this, CsvHeader.find(lines, form, details, ignored)).find(lines);
   }
 
+  /**
+   * Refuses a file that has more than one reading.
+   *
+   * @param usesDefaults whether the user has said that {@code ""} stands for a field's default
+   */
+  void requireUnambiguous(RequestForm form, FieldDetails details, boolean usesDefaults)
+      throws IOException {
+    List<String> lines = firstLines();
+    if (isJson(lines)) {
+      return;
+    }
+    CsvAmbiguity check = new CsvAmbiguity(this, CsvHeader.find(lines, form, details, ignored));
+    check.requireNoRowAboveHeader(lines);
+    if (!usesDefaults) {
+      check.requireNoEmptyTextForDefault();
+    }
+  }
+
   CsvRecords records(CsvHeader header, boolean isTrimmed) throws IOException {
     return new CsvRecords(TextInput.open(path, encoding), header, isTrimmed);
   }

@@ -1,7 +1,6 @@
 package dev.dedalus.cli.query;
 
 import dev.dedalus.admin.transfer.ShardHost;
-import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.storage.StoredNode;
 import dev.dedalus.transfer.Backup;
@@ -12,18 +11,25 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A private copy of the WALs in a data directory. The directory is neither locked nor changed. */
-record DirectoryCopy(StoppedNodeState copied, SortedMap<String, ShardHost> nodes)
+/**
+ * A private copy of the WALs in a data directory. The directory is neither locked nor changed.
+ *
+ * @param omissions the reason for each node that was left out
+ */
+record DirectoryCopy(
+    StoppedNodeState copied, SortedMap<String, ShardHost> nodes, List<String> omissions)
     implements StoredState {
   /** Copies the WALs, and omits each logical node that has lost one. */
-  static DirectoryCopy of(Plan plan, Path wals, Path scratch, Terminal terminal)
-      throws IOException {
+  static DirectoryCopy of(Plan plan, Path wals, Path scratch) throws IOException {
     SortedMap<String, ShardHost> nodes = new TreeMap<>(Backup.hosts(plan.placement()));
+    List<String> omissions = new ArrayList<>();
     for (Map.Entry<String, ShardHost> node : new TreeMap<>(nodes).entrySet()) {
       StoredNode stored = new StoredNode(wals.resolve(node.getKey()));
       if (!stored.hasWal() || stored.recordedLoss().isPresent()) {
@@ -33,7 +39,7 @@ record DirectoryCopy(StoppedNodeState copied, SortedMap<String, ShardHost> nodes
             .noneMatch(one -> one.logical().component().equals(lost.component()))) {
           throw new IOException("no node of " + lost.component() + " has an intact WAL");
         }
-        QueryOptions.warnOfOmission(node.getKey() + " has no intact WAL", terminal);
+        omissions.add(node.getKey() + " has no intact WAL");
       }
     }
     Map<Path, String> before = files(wals, nodes.keySet());
@@ -46,7 +52,7 @@ record DirectoryCopy(StoppedNodeState copied, SortedMap<String, ShardHost> nodes
       throw new IOException(
           "the directory changed while it was read; query a running protocol by its name");
     }
-    return new DirectoryCopy(new StoppedNodeState(plan, scratch), nodes);
+    return new DirectoryCopy(new StoppedNodeState(plan, scratch), nodes, omissions);
   }
 
   /** Returns the size and the modification time of each file. */

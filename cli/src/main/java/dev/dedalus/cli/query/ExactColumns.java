@@ -6,6 +6,7 @@ import dev.dedalus.query.TableSource;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.TableMigration;
 import dev.dedalus.value.DeclaredType;
+import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.io.IOException;
@@ -16,22 +17,36 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The CSV columns whose titles end with {@link #MARK}. There, an empty cell is empty text, {@code
  * \N} is an absent value, and a leading apostrophe is always an escape. An export marks only the
  * columns that an import would otherwise misread.
+ *
+ * <p>A column with {@link #ESCAPED_MARK} is exact too, and also has escapes within its cells. A
+ * spreadsheet that expects another separator ignores the quotes, and splits the cells there.
  */
 public final class ExactColumns {
   /** The end of the title of such a column. */
   public static final String MARK = ":exact";
 
+  /** The end of the title of a column with escapes after separators. */
+  public static final String ESCAPED_MARK = ":escaped";
+
+  private static final String SEPARATOR = "(?<=[;|\\t\\r\\n])";
+
+  /** Apostrophes before a formula count, so that escaping is reversible. */
+  private static final String FORMULA = "(?=['\" ]*+[-=+@＝＋－＠])";
+
+  private static final Pattern INNER_FORMULA = Pattern.compile(SEPARATOR + FORMULA);
+  private static final Pattern INNER_ESCAPE = Pattern.compile(SEPARATOR + "'" + FORMULA);
+
   private static final String ABSENT = "\\N";
 
   /** Where files were joined, a title can start with a byte order mark, which hides its quotes. */
-  private static final Pattern INSIGNIFICANT = Pattern.compile("[\\s\\h_\"\\ufeff-]|" + MARK);
+  private static final Pattern INSIGNIFICANT =
+      Pattern.compile("[\\s\\h_\"\\ufeff-]|" + MARK + "|" + ESCAPED_MARK);
 
   private final Query query;
   private final Set<String> titles;
@@ -41,6 +56,7 @@ public final class ExactColumns {
   private final boolean isAllText;
 
   private final BitSet marked = new BitSet();
+  private final BitSet escaped = new BitSet();
 
   ExactColumns(Query query) {
     this.query = query;
@@ -72,22 +88,26 @@ public final class ExactColumns {
    * Finds the columns to mark. That takes a pass over the result, unless its types rule them out.
    */
   void scan(TableSource source) throws IOException {
-    if (isAllText
-        || IntStream.range(0, defaults.size())
-            .anyMatch(i -> isOptional(query.types().get(i)) || !defaults.get(i).isEmpty())) {
-      query.run(
-          source,
-          Query.BYTES_MAX,
-          row ->
-              IntStream.range(0, row.arity())
-                  .filter(i -> isAmbiguous(i, row.get(i)))
-                  .forEach(marked::set));
+    boolean isAllNumbers = query.types().stream().allMatch(DeclaredType.of(Type.Basic.INT)::equals);
+    if (!isAllNumbers) {
+      query.run(source, Query.BYTES_MAX, this::scan);
     }
   }
 
-  private boolean isAmbiguous(int column, Value value) {
+  private void scan(Row row) {
+    for (int column = 0; column < row.arity(); column++) {
+      String text = CellText.of(row.get(column), query.types().get(column));
+      if (INNER_FORMULA.matcher(text).find()) {
+        escaped.set(column);
+      }
+      if (escaped.get(column) || isAmbiguous(column, row.get(column), text)) {
+        marked.set(column);
+      }
+    }
+  }
+
+  private boolean isAmbiguous(int column, Value value, String text) {
     DeclaredType type = query.types().get(column);
-    String text = CellText.of(value, type);
     return text.isEmpty()
         ? !CellText.parse(text, type).equals(value)
             || !defaults.get(column).stream().allMatch(value::equals)
@@ -104,7 +124,8 @@ public final class ExactColumns {
 
   /** Returns the title of any column of the result. */
   String title(int column) {
-    return CellText.escaped(query.names().get(column)) + (marked.get(column) ? MARK : "");
+    String mark = escaped.get(column) ? ESCAPED_MARK : MARK;
+    return CellText.escaped(query.names().get(column)) + (marked.get(column) ? mark : "");
   }
 
   /** Returns the text of a cell in any column of the result. */
@@ -117,9 +138,16 @@ public final class ExactColumns {
     if (isOptional(type) && type.split(value).isEmpty()) {
       return ABSENT;
     }
-    return text.startsWith("'") || text.equals(ABSENT) || resemblesTitle(text)
-        ? "'" + text
-        : CellText.escaped(text);
+    String exact =
+        text.startsWith("'") || text.equals(ABSENT) || resemblesTitle(text)
+            ? "'" + text
+            : CellText.escaped(text);
+    return escaped.get(column) ? INNER_FORMULA.matcher(exact).replaceAll("'") : exact;
+  }
+
+  /** Turns a cell of a column with {@link #ESCAPED_MARK} into that of an exact column. */
+  public static String unescaped(String cell) {
+    return INNER_ESCAPE.matcher(cell).replaceAll("");
   }
 
   /**

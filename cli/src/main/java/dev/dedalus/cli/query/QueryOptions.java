@@ -1,10 +1,12 @@
 package dev.dedalus.cli.query;
 
 import dev.dedalus.admin.backup.BackupWriter;
+import dev.dedalus.admin.backup.Omission;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.QueryPort;
+import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.running.TemporaryDirectory;
 import dev.dedalus.cli.terminal.CommandException;
@@ -20,7 +22,6 @@ import dev.dedalus.replicas.StoredTables;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.transfer.Backup;
 import dev.dedalus.transfer.BackupFile;
-import dev.dedalus.transfer.StoredState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -28,11 +29,15 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,12 +48,20 @@ public final class QueryOptions {
   /** The last paragraph of the commands' help. */
   public static final String EXIT_STATUSES =
       "Exits with status 1 if the query is invalid or too large,"
-          + " and with status 3 if the data cannot be read. See docs/operate/data.md.";
+          + " and with status 3 if the data cannot be read or is incomplete. See docs/operate/data.md.";
 
   /**
    * The header in which {@code dedalus dev} returns the warnings of a query, as URL-encoded lines.
    */
   public static final String WARNINGS_HEADER = "Dedalus-Warnings";
+
+  /**
+   * Pending messages and restarts usually pass within moments, but each attempt is a whole copy.
+   */
+  private static final int ATTEMPTS_MAX = 3;
+
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+  private static final String ACCEPT = "To accept such a result, add --allow-incomplete.";
 
   @Parameters(
       index = "+",
@@ -61,6 +74,22 @@ public final class QueryOptions {
       paramLabel = "FORMAT",
       description = "Output format: text (default), csv, or json with one object on each line.")
   private ResultWriter.Format output = ResultWriter.Format.text;
+
+  @Option(
+      names = "--allow-incomplete",
+      description =
+          "Print the result with a warning, although it may lack the latest writes or the effects of"
+              + " messages, or a sum counts equal rows once.")
+  private boolean allowsIncomplete;
+
+  /** The data lacks something that the result should have. */
+  private static final class IncompleteException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    IncompleteException(List<String> gaps) {
+      super(String.join(". Also, ", gaps) + ". " + ACCEPT);
+    }
+  }
 
   /** Work that needs a temporary directory. */
   public interface Task {
@@ -90,11 +119,20 @@ public final class QueryOptions {
     Map<String, Endpoint> endpoints = new TreeMap<>(ports);
     endpoints.replaceAll((_, port) -> QueryPort.of(port));
     Path file = scratch.resolve("copy");
-    var _ =
-        new BackupWriter("query", plan, endpoints)
-            .take(BackupWriter.Coverage.AVAILABLE_NODES, Backup.to(file));
-    try (BackupFile copy = BackupFile.open(file)) {
-      print(query, plan, copy, terminal);
+    for (int attempt = 1; ; attempt++) {
+      var _ =
+          new BackupWriter("query", plan, endpoints)
+              .take(BackupWriter.Coverage.AVAILABLE_NODES, Backup.to(file));
+      try (BackupFile copy = BackupFile.open(file)) {
+        print(query, plan, copy, terminal);
+        return;
+      } catch (IncompleteException incomplete) {
+        if (attempt == ATTEMPTS_MAX) {
+          throw incomplete;
+        }
+      }
+      Files.delete(file);
+      Scheduler.SYSTEM.sleep(RETRY_PAUSE.toNanos());
     }
   }
 
@@ -109,8 +147,12 @@ public final class QueryOptions {
       throws IOException, CommandException {
     Plan plan = PlanFile.read(directory.planFile());
     Query query = query(plan);
-    StoredState copy = DirectoryCopy.of(plan, directory.nodes(), scratch, terminal);
-    print(query, new StoredTables(plan.placement(), copy, System.currentTimeMillis()), terminal);
+    DirectoryCopy copy = DirectoryCopy.of(plan, directory.nodes(), scratch);
+    print(
+        query,
+        new StoredTables(plan.placement(), copy, System.currentTimeMillis()),
+        copy.omissions(),
+        terminal);
   }
 
   /** Lets {@code dedalus dev} evaluate the query, given the URL of its page. */
@@ -124,9 +166,8 @@ public final class QueryOptions {
       throw CommandException.input(
           new String(http.getErrorStream().readAllBytes(), StandardCharsets.UTF_8));
     }
-    Optional.ofNullable(http.getHeaderField(WARNINGS_HEADER)).stream()
-        .flatMap(all -> URLDecoder.decode(all, StandardCharsets.UTF_8).lines())
-        .forEach(warning -> terminal.errors().println("warning: " + warning));
+    String gaps = Objects.toString(http.getHeaderField(WARNINGS_HEADER), "");
+    requireComplete(URLDecoder.decode(gaps, StandardCharsets.UTF_8).lines().toList(), terminal);
     try (InputStream rows = http.getInputStream()) {
       if (rows.transferTo(terminal.checkedOut()) < http.getContentLengthLong()) {
         throw new IOException("the result is incomplete");
@@ -139,31 +180,48 @@ public final class QueryOptions {
     if (Backup.nodes(plan).isEmpty()) {
       throw CommandException.input("the protocol has no durable state to query");
     }
-    return Query.of(
-        text,
-        program,
-        QueryTable.of(program).stream()
-            .filter(table -> program.component(table.component()).keeps(table.stored()))
-            .toList());
+    Query query =
+        Query.of(
+            text,
+            program,
+            QueryTable.of(program).stream()
+                .filter(table -> program.component(table.component()).keeps(table.stored()))
+                .toList());
+    if (!allowsIncomplete && !query.ruleWarnings().isEmpty()) {
+      throw CommandException.input(String.join("; ", query.ruleWarnings()) + ". " + ACCEPT);
+    }
+    return query;
   }
 
   private void print(Query query, Plan plan, BackupFile copy, Terminal terminal)
       throws IOException {
-    copy.contents().omitted().values().stream()
-        .distinct()
-        .forEach(omission -> warnOfOmission(omission.reason(), terminal));
     print(
         query,
         new StoredTables(plan.placement(), copy, copy.contents().taken().toEpochMilli()),
+        copy.contents().omitted().values().stream().distinct().map(Omission::reason).toList(),
         terminal);
   }
 
-  private void print(Query query, TableSource source, Terminal terminal) throws IOException {
-    query.warnings(source).forEach(warning -> terminal.errors().println("warning: " + warning));
+  /**
+   * Prints the result.
+   *
+   * @param omissions the reason for each node that the source lacks
+   */
+  private void print(Query query, TableSource source, List<String> omissions, Terminal terminal)
+      throws IOException {
+    requireComplete(
+        Stream.concat(
+                omissions.stream().map("the result may lack the latest writes, because "::concat),
+                query.warnings(source).stream())
+            .toList(),
+        terminal);
     ResultWriter.print(query, source, output, terminal.checkedOut());
   }
 
-  static void warnOfOmission(String reason, Terminal terminal) {
-    terminal.errors().println("warning: the result may lack the latest writes, because " + reason);
+  private void requireComplete(List<String> gaps, Terminal terminal) throws IncompleteException {
+    if (!gaps.isEmpty() && !allowsIncomplete) {
+      throw new IncompleteException(gaps);
+    }
+    gaps.forEach(gap -> terminal.errors().println("warning: " + gap));
   }
 }

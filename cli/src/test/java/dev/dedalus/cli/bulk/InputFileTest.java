@@ -244,7 +244,12 @@ class InputFileTest {
   @Test
   void noLineAboveAHeaderIsSkippedSilently() throws IOException {
     assertRefused("header at line 1", () -> scan("full_name,zip\na,1\n" + CLEAN));
-    assertLinesMatch(List.of("the header is at line 2.*"), warnings("a,1,,b\n" + CLEAN));
+    assertRefused(
+        "line 1 is a valid row", () -> requireUnambiguous("a,1,,b\n" + CLEAN, DETAILS, false));
+    for (String title : List.of("People\n", "People,,,\n", "Exported,today\n")) {
+      requireUnambiguous(title + CLEAN, DETAILS, false);
+      assertLinesMatch(List.of("the header is at line 2.*"), warnings(title + CLEAN));
+    }
     assertEquals(List.of(), warnings("sep=,\n" + CLEAN + "zip,1,,paid\n"));
   }
 
@@ -288,13 +293,30 @@ class InputFileTest {
   }
 
   @Test
-  void withoutAMarkQuotedEmptyTextStillGivesTheDefault() throws IOException {
+  void quotedEmptyTextGivesTheDefaultOnlyIfItCanMeanNothingElse() throws IOException {
     String quoted = CLEAN.replace(",,", ",\"\",");
     assertEquals(scan(CLEAN), scan(quoted));
-    assertLinesMatch(List.of("line 3 has \"\" in column 3.*:exact"), warnings(quoted));
+    requireUnambiguous(quoted, DETAILS, false);
+    FieldDetails named =
+        new FieldDetails(
+            Map.of("home", HOME),
+            Map.of("full_name", Value.of("nobody")),
+            false,
+            Optional.empty(),
+            true,
+            FieldDetails.OK);
+    String empty = HEADER + ",1,true,a\n\"\",2,true,b\n";
+    assertRefused("line 3 has \"\" in column 1", () -> requireUnambiguous(empty, named, false));
+    requireUnambiguous(empty, named, true);
+    requireUnambiguous(empty.replace("name", "name:exact"), named, false);
     assertLinesMatch(
         List.of("2 full_name: the value is absent.*"),
         rows(HEADER.replace("name", "name:exact") + "\\N,1,,b"));
+  }
+
+  private void requireUnambiguous(String text, FieldDetails details, boolean usesDefaults)
+      throws IOException {
+    file(text.getBytes(UTF_8), UTF_8).requireUnambiguous(FORM, details, usesDefaults);
   }
 
   private static void assertRefused(String part, Executable read) {

@@ -71,6 +71,9 @@ class RoundTripTest {
           "c0",
           "C_1",
           ":exact",
+          ":escaped",
+          ";=",
+          "\n'-",
           "\nc0,c1\n",
           "\0",
           "\u0085",
@@ -112,6 +115,25 @@ class RoundTripTest {
         Files.readAllLines(stored),
         Files.readAllLines(export(query, List.of(plain, empty), ResultWriter.Format.csv)));
     assertEquals(List.of(plain, empty), load(query.program(), stored));
+  }
+
+  @Test
+  void noSeparatorTurnsAPartOfATextIntoAFormula() throws IOException {
+    Query query = query("k: int, note: string");
+    List<Row> rows =
+        Stream.of("a;=1+1;", "a\t@x", "a|+1", "a; \"=1\"", "a;'=1", "=1;-2", "a;b")
+            .map(text -> Row.of(Value.of(1), Value.of(text)))
+            .toList();
+    Path stored = Golden.FOLDER.resolve("bulk/escaped-columns.csv");
+    assertEquals(
+        Files.readAllLines(stored),
+        Files.readAllLines(export(query, rows, ResultWriter.Format.csv)));
+    assertEquals(rows, load(query.program(), stored));
+
+    Path lines =
+        export(
+            query, List.of(Row.of(Value.of(1), Value.of("a\r\n=1\r=2"))), ResultWriter.Format.csv);
+    assertEquals(List.of("1,\"a", "'=1", "'=2\""), Files.readAllLines(lines).subList(1, 4));
   }
 
   private void check(Seeds seeds) throws IOException {
@@ -171,6 +193,7 @@ class RoundTripTest {
     FieldDetails details = ProgramCatalogue.details(program).getOrDefault("put", FieldDetails.NONE);
     InputFile input = new InputFile(file, StandardCharsets.UTF_8, List.of(), false);
     assertEquals(List.of(), input.warnings(form, details));
+    input.requireUnambiguous(form, details, false);
     List<Row> rows = new ArrayList<>();
     try (RowReader reader = input.open(form, details)) {
       for (var row = reader.next(); row.isPresent(); row = reader.next()) {

@@ -114,7 +114,7 @@ class BulkLoadIT {
     String json = dev.run("query", "people", query, "--output", "json");
     String csv = dev.run("query", "people", query, "--output", "csv");
     assertContains("\"'=1+1\",2", csv);
-    assertContains("\"a;=1\",2", csv);
+    assertContains("\"a;'=1\",2", csv);
     assertContains("\\u009b", dev.run("query", "people", query));
     dev.ask("clear", "{}");
     assertEquals("", dev.run("query", "people", query, "--output", "json"));
@@ -125,10 +125,13 @@ class BulkLoadIT {
   private void refusesTheProgressOfOtherData(Developed dev) throws IOException {
     String file = file("rehearsal.csv", "email, name, zip\na, b, 1");
     assertContains("--trim removes them", dev.api().call("people", "add", "--from", file).errors());
+    String sum = "n(sum(zip; name)) :- people{name, zip}";
+    Outcome doubtful = InProcess.run(temporary, "query", "people", sum);
+    assertEquals("", doubtful.out());
+    assertContains("add --allow-incomplete", doubtful.errors());
     assertContains(
         "warning: `sum(zip; name)`",
-        InProcess.run(temporary, "query", "people", "n(sum(zip; name)) :- people{name, zip}")
-            .errors());
+        InProcess.run(temporary, "query", "people", sum, "--allow-incomplete").errors());
     dev.ask("clear", "{}");
     Outcome refused = dev.api().call("people", "add", "--from", file);
     assertEquals(1, refused.status());

@@ -84,7 +84,11 @@ class LoadAndQueryIT {
     service.signal("STOP", List.of("db-0-0"));
     assertEquals(
         0, service.call("people", "hold", "late", "100000000", "--timeout", "1m").status());
-    Outcome partial = InProcess.run(temporary, "query", "people", "holds{email}");
+    Outcome refused = InProcess.run(temporary, "query", "people", "holds{email}");
+    assertEquals(List.of(3, ""), List.of(refused.status(), refused.out()), refused::toString);
+    assertContains("may lack the latest writes", refused.errors());
+    Outcome partial =
+        InProcess.run(temporary, "query", "people", "holds{email}", "--allow-incomplete");
     assertContains("late", partial.out());
     assertContains("may lack the latest writes", partial.errors());
     assertEquals(0, service.call("people", "hold", "brief", "200", "--timeout", "1m").status());

@@ -231,7 +231,8 @@ class LostQuorumIT {
     Outcome taken = backup(data().toString());
     require(0, "server-0-0 has an unreadable WAL", taken);
     require(0, "server[1] (the only survivor)", taken);
-    require(0, "v99", InProcess.run(temporary, "query", file(), "data{value}"));
+    require(
+        0, "v99", InProcess.run(temporary, "query", file(), "data{value}", "--allow-incomplete"));
 
     lose("server-1-0");
     require(3, "shard 0 has no survivor", backup(data().toString()));

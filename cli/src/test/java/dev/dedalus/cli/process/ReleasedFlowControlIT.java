@@ -34,7 +34,9 @@ class ReleasedFlowControlIT {
   @Test
   void aQueryFindsTheSuspendedTimerInBothFiles() throws IOException {
     for (String source : List.of(unpack().toString(), BACKUP)) {
-      Outcome rows = InProcess.run(temporary, "query", source, "alarms{site}", "--output", "csv");
+      Outcome rows =
+          InProcess.run(
+              temporary, "query", source, "alarms{site}", "--output", "csv", "--allow-incomplete");
       assertEquals(List.of("9"), rows.out().lines().skip(1).toList(), rows.errors());
     }
   }

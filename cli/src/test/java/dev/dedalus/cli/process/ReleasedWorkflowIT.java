@@ -35,7 +35,14 @@ class ReleasedWorkflowIT {
   void aQueryFindsTheTimerInBothFiles() throws IOException {
     for (String source : List.of(unpack().toString(), BACKUP)) {
       Outcome rows =
-          InProcess.run(temporary, "query", source, "alarms{station}", "--output", "csv");
+          InProcess.run(
+              temporary,
+              "query",
+              source,
+              "alarms{station}",
+              "--output",
+              "csv",
+              "--allow-incomplete");
       assertEquals(List.of("9"), rows.out().lines().skip(1).toList(), rows.errors());
     }
   }

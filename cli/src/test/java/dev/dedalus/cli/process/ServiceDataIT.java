@@ -3,6 +3,7 @@ package dev.dedalus.cli.process;
 import static dev.dedalus.cli.process.Developed.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.dedalus.cli.Outcome;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -165,8 +166,8 @@ class ServiceDataIT {
         Running.start(temporary, "--data", work + "/data", "--steps", steps, manifest(loop, 1))) {
       assertEquals(0, running.call("club", "go", "7").status());
     }
-    assertContains(
-        "pending messages (ball: ",
-        InProcess.run(temporary, "query", work + "/data", "seen").errors());
+    Outcome refused = InProcess.run(temporary, "query", work + "/data", "seen");
+    assertEquals(List.of(3, ""), List.of(refused.status(), refused.out()), refused::toString);
+    assertContains("pending messages (ball: ", refused.errors());
   }
 }
