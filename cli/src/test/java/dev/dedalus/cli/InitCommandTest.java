@@ -56,7 +56,7 @@ class InitCommandTest {
         file,
         Files.readString(file)
             .replace(
-                "  // Clients retry", "reject@c(id, \"failed\", \"\") :~ release(c, id, _). //")
+                "  // Clients retry", "reject@c(id, \"failed\", \"\") :~ release(c, id, _, _). //")
             .replaceFirst("(free@c.*)\\.", "$1, id < 0."));
     Outcome wrong = Outcome.of("test", file.toString(), "is_linearizable");
     assertTrue(wrong.out().contains("not linearizable"), wrong.out() + wrong.errors());
