@@ -783,7 +783,7 @@ spec:
                       description: "Factors from 0.001 to 10000 for the predicted CPU time of a component's nodes, by the component's name, or of the routers, by the name `router`. The condition `GoalMet` and `explain --analyze` offer measured values. A change that leads to another plan starts a live migration."
                       type: object
                     discard:
-                      description: "Durable relations whose rows a migration may delete, each written as `component.relation`. If a new version of the program removes a durable relation or declares it differently, the operator refuses the change until the relation is listed here. An entry `component.table.column` instead allows a new or changed deadline in that column to be due at once, also in a restore."
+                      description: "Durable relations whose rows a migration may delete, each written as `component.relation`. If a new version of the program removes a durable relation or declares it differently, the operator refuses the change until the relation is listed here. An entry `component.table.column` instead allows a new or changed deadline in that column to be due at once, also in a restore. Each entry holds for one migration."
                       items:
                         type: string
                       type: array
@@ -811,7 +811,7 @@ spec:
                       default: {}
                     switch:
                       default: Safe
-                      description: "What the operator does if a new plan cannot receive the current state by live migration. With `Safe`, it refuses the change. With `Recreate`, it stops the old pods and starts the new plan on new, empty volumes, which loses all data. In both modes, the operator migrates whenever that is possible, and the autoscaler never causes a loss."
+                      description: "What the operator does if a new plan cannot receive the current state by live migration. With `Safe`, it refuses the change. With `Recreate`, it stops the old pods and starts the new plan on new, empty volumes, which loses all data. In both modes, the operator migrates whenever that is possible, and the autoscaler never causes a loss. `Recreate` holds for one loss."
                       enum:
                         - Recreate
                         - Safe
@@ -1329,6 +1329,9 @@ spec:
                       description: The name of the DedalusPlan that the attempt makes active.
                       type: string
                   type: object
+                deployment:
+                  description: "The identity of the deployment, which its pods, volumes and backups record. It is the UID of the protocol that first had the data."
+                  type: string
                 effective:
                   description: "The values that are in effect, including those that the spec omits."
                   properties:
@@ -1476,7 +1479,7 @@ spec:
                       description: The number of shards of the backup.
                       type: integer
                     waitingFor:
-                      description: "Why the Job cannot start, as a message for people. The field is absent otherwise."
+                      description: "Why the restore cannot proceed, as a message for people. The field is absent otherwise."
                       type: string
                   type: object
                 shards:
@@ -1504,6 +1507,11 @@ spec:
                       description: "The mode that the operator has given the pods: `off`, `accept` (accept TLS, send plaintext), `speak` (send TLS, accept plaintext) or `require`. The condition `TlsReady` says whether the pods have confirmed it."
                       type: string
                   type: object
+                usedPermissions:
+                  description: "The permissions in `spec.plan` that a change has already used: `Recreate`, and entries of `discard`. They have no effect until you remove them and add them again."
+                  items:
+                    type: string
+                  type: array
                 waitingFor:
                   description: "What the protocol is waiting for, as a message for people. The field is absent if the protocol is not waiting."
                   type: string

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.running.AlignedCopy;
 import dev.dedalus.cli.running.DataDirectory;
+import dev.dedalus.cli.running.Discards;
 import dev.dedalus.cli.running.LastMigration;
 import dev.dedalus.cli.running.NextPlan;
 import dev.dedalus.cli.running.RunningProtocol;
@@ -38,8 +39,7 @@ import picocli.CommandLine.Option;
     description = {
       "Migrates a running local protocol and its data to a new plan.",
       "The command plans the manifest again and performs a live migration. Requests wait "
-          + "during the cutover. The protocol must have been started with 'dedalus run --data "
-          + "FOLDER'."
+          + "during the cutover. The protocol must have a data directory."
     },
     footer = {
       "",
@@ -95,7 +95,8 @@ final class ApplyCommand implements Callable<Integer> {
     RunningProtocol.Reach reach = running.requireNodes(name, terminal).reach();
     if (!reach.moves() || reach.plan().isEmpty()) {
       throw CommandException.input(
-          name + " cannot migrate, because it has no data directory; run it with --data FOLDER");
+          name
+              + " cannot migrate, because it has no data directory; run it with WALs and without --temporary, or with --data FOLDER");
     }
     if (!prepared.get().budget().equals(RequestBudget.STANDARD)) {
       terminal.errors().println("note: a change of spec.requestBudget needs a new 'dedalus run'");
@@ -106,8 +107,8 @@ final class ApplyCommand implements Callable<Integer> {
         print(name, next, LastMigration.NONE, name + " already runs this plan\n");
         return ExitStatus.DONE;
       }
-      List<String> discard = prepared.get().discarding(others);
-      Optional<String> refusal = DataDirectory.change(now, next).refusal(discard);
+      Discards discard = prepared.get().discarding(others);
+      Optional<String> refusal = DataDirectory.change(now, next).refusal(discard.all());
       if (refusal.isPresent()) {
         throw CommandException.input(
             "cannot migrate " + name + " to the new plan: " + refusal.get());

@@ -2,7 +2,9 @@ package dev.dedalus.cli;
 
 import dev.dedalus.admin.backup.LostQuorum;
 import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.admin.s3.Lineage;
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.cli.local.LocalLineage;
 import dev.dedalus.cli.local.TransferPorts;
 import dev.dedalus.cli.running.BackupTarget;
 import dev.dedalus.cli.running.RunningProtocol;
@@ -13,6 +15,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,10 +72,11 @@ final class BackupCommand implements Callable<Integer> {
     try {
       Path plan = reach.plan().orElseThrow();
       Map<String, Endpoint> ports = TransferPorts.of(plan, reach.copyPorts());
+      Lineage lineage = LocalLineage.read(Objects.requireNonNull(plan.getParent()));
       return target.isFromSurvivor()
           ? target.takeFromSurvivors(
-              name, PlanFile.read(plan), ports, new LostQuorum.LocalRun(), terminal)
-          : target.take(name, PlanFile.read(plan), ports, terminal);
+              name, PlanFile.read(plan), ports, new LostQuorum.LocalRun(), lineage, terminal)
+          : target.take(name, PlanFile.read(plan), ports, lineage, terminal);
     } catch (IOException ended) {
       throw RunningProtocols.failure(name, ended);
     }

@@ -7,6 +7,7 @@ import dev.dedalus.certificate.CertificateChecker;
 import dev.dedalus.cli.input.InputReader;
 import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.input.TextFile;
+import dev.dedalus.cli.running.Discards;
 import dev.dedalus.cli.running.PostponedUpgrade;
 import dev.dedalus.cli.running.StoredData;
 import dev.dedalus.cli.terminal.CommandException;
@@ -33,7 +34,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Performs the first steps of every command that takes a program: reads it, plans it if needed, and
@@ -71,11 +71,9 @@ final class ProgramLoader {
      *
      * @param others relations to add to those that the manifest lists
      */
-    List<String> discarding(List<String> others) {
-      return Stream.concat(
-              manifest.stream().flatMap(one -> one.spec().plan().discard().stream()),
-              others.stream())
-          .toList();
+    Discards discarding(List<String> others) {
+      return new Discards(
+          manifest.map(one -> one.spec().plan().discard()).orElse(List.of()), others);
     }
   }
 

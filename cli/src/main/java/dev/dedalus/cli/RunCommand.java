@@ -21,7 +21,6 @@ import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.router.access.ClientPortFiles;
 import java.net.InetAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,14 +37,15 @@ import picocli.CommandLine.Option;
     description = {
       "Runs a protocol on this host, with one process for each node and router.",
       "A process that dies is restarted, at most five times within a minute. Press Ctrl-C "
-          + "to stop the protocol. The command leaves no files behind, except in the --data "
-          + "directory."
+          + "to stop the protocol. Its durable state stays in a data directory, from which the next"
+          + " run of the same file resumes."
     },
     footer = {
       "",
       "Examples:",
       "  dedalus run crds/samples/voting-small.yaml",
       "  dedalus run --base --port 8080 crds/samples/quorum-write.yaml",
+      "  dedalus run --reset crds/samples/twopc.yaml",
       "  dedalus run --data ledger crds/samples/twopc.yaml",
       "  dedalus run --data copy --restore twopc.backup crds/samples/twopc.yaml",
       "  dedalus run --ui crds/samples/voting-small.yaml",
@@ -62,8 +62,9 @@ import picocli.CommandLine.Option;
           + " keep running. Each process logs to NAME.log in a temporary directory named"
           + " `dedalus-run-*`, which is deleted on exit. Look there for the cause of a failed step.",
       "",
-      "Data: --data stores the WALs regardless of durability.mode, and they survive a power"
-          + " failure. Only you can access the directories and the plan file that the command"
+      "Data: The WALs survive a power failure. The default directory depends on the file's path, so"
+          + " use --data for a file that may move. durability.mode Ephemeral gets no directory, but"
+          + " has no effect with --data or with stored data. Only you can access the directories and the plan file that the command"
           + " creates, but an existing directory keeps its permissions. If the goals or the program"
           + " have changed, the command migrates the data. If that would lose rows, it names the"
           + " relations, and --discard allows the loss. Data of an earlier version migrates to the"
@@ -71,7 +72,7 @@ import picocli.CommandLine.Option;
           + " plan runs, and a warning says what to do.",
       "",
       "Load: With --load, the first quarter of the time, at most 3 s, is warm-up. The option"
-          + " cannot be combined with TLS or access rules.",
+          + " implies --temporary unless you give --data. It cannot be combined with TLS or access rules.",
       "",
       "Dashboard: --ui shows the message rates of parts and channels, the load of each shard,"
           + " the predictions for the baseline and the plan, and the last hour's throughput,"
@@ -115,13 +116,7 @@ final class RunCommand implements Callable<Integer> {
       description = "Keep N requests in flight and print a benchmark report. Requires --for.")
   private Optional<Integer> load = Optional.empty();
 
-  @Option(
-      names = "--data",
-      paramLabel = "FOLDER",
-      description =
-          "Store the plan and the write-ahead logs (WALs) in this directory, and resume "
-              + "from them on the next run. Without this option, all state is lost on exit.")
-  private Optional<Path> data = Optional.empty();
+  @ArgGroup private DataOptions data = new DataOptions();
 
   @Option(
       names = "--restore",
@@ -135,7 +130,7 @@ final class RunCommand implements Callable<Integer> {
       names = "--discard",
       paramLabel = "RELATION",
       description =
-          "Allow a migration of --data to drop the rows of this durable relation, such as "
+          "Allow a migration of the data to drop the rows of this durable relation, such as "
               + "store.open, if the new program no longer stores them. Can be repeated, and adds "
               + "to spec.plan.discard."
               + " With SERVICE.TABLE.COLUMN, allow a new deadline to be due at once.")
@@ -160,9 +155,12 @@ final class RunCommand implements Callable<Integer> {
     if (load.isPresent() && time.isEmpty()) {
       throw CommandException.usage("--load needs --for, such as --for 20s");
     }
-    if (restore.isPresent() && data.isEmpty()) {
+    if (restore.isPresent() && data.named().isEmpty()) {
       throw CommandException.usage(
           "--restore needs --data with a new directory for the restored data");
+    }
+    if (load.isPresent()) {
+      data.useForLoad();
     }
     Ranges.check("--load", load, 1, LoadRun.OUTSTANDING_MAX);
     Ranges.check("--port", port, 1, Ranges.PORT_MAX);
@@ -181,17 +179,20 @@ final class RunCommand implements Callable<Integer> {
   }
 
   private Optional<ProgramLoader.Prepared> load() throws CommandException {
-    return data.isEmpty()
+    Optional<DataDirectory> resumed = data.resumed(source.file());
+    return resumed.isEmpty()
         ? new ProgramLoader(terminal, source, output).prepare(choice)
-        : load(StoredData.of(new DataDirectory(data.get())));
+        : load(StoredData.of(resumed.get()));
   }
 
   private Optional<ProgramLoader.Prepared> load(StoredData stored) throws CommandException {
     Optional<ProgramLoader.Prepared> prepared =
         new ProgramLoader(terminal, source, output).resume(choice, stored);
     if (prepared.isPresent() && !prepared.get().plan().program().durable()) {
-      throw CommandException.usage(
-          source.file() + " is a plan without WALs; --data needs one with durability.mode Log");
+      throw data.explain(
+          CommandException.usage(
+              source.file()
+                  + " is a plan without WALs; a data directory needs one with durability.mode Log"));
     }
     return prepared;
   }
@@ -201,18 +202,42 @@ final class RunCommand implements Callable<Integer> {
       OldProcesses.requireStopped(backup, running, terminal);
       Optional<ProgramLoader.Prepared> prepared = load(StoredData.of(backup));
       if (prepared.isPresent()) {
-        new DataDirectory(data.orElseThrow())
-            .restore(backup, prepared.get().plan(), prepared.get().discarding(others), terminal);
+        data.named()
+            .orElseThrow()
+            .restore(
+                backup, prepared.get().plan(), prepared.get().discarding(others).all(), terminal);
       }
       return prepared;
     }
   }
 
+  /** Claims the name first, so that a second command leaves the data of the first one alone. */
   private int run(ProgramLoader.Prepared prepared, RouterAccess access) throws CommandException {
-    Optional<DataDirectory> folder = data.map(DataDirectory::new);
-    if (folder.isPresent()) {
-      folder.get().prepare(prepared.plan(), prepared.discarding(others), terminal);
+    try (RunningProtocols.Claim claim = running.claim(prepared.inputs().name())) {
+      return run(prepared, access, prepareData(prepared), claim);
     }
+  }
+
+  private Optional<DataDirectory> prepareData(ProgramLoader.Prepared prepared)
+      throws CommandException {
+    data.resetIfRequested(source.file());
+    Optional<DataDirectory> folder = data.directory(source.file(), prepared.plan());
+    if (folder.isPresent()) {
+      try {
+        folder.get().prepare(prepared.plan(), prepared.discarding(others), terminal);
+      } catch (CommandException failure) {
+        throw data.explain(failure);
+      }
+    }
+    return folder;
+  }
+
+  private int run(
+      ProgramLoader.Prepared prepared,
+      RouterAccess access,
+      Optional<DataDirectory> folder,
+      RunningProtocols.Claim claim)
+      throws CommandException {
     String name = prepared.inputs().name();
     signal.attend();
     if (output == OutputFormat.text) {
@@ -222,8 +247,7 @@ final class RunCommand implements Callable<Integer> {
         .flatMap(manifest -> IgnoredSecurityFields.warnings(manifest.spec(), access).stream())
         .forEach(terminal.errors()::println);
     OptionalInt first = port.map(OptionalInt::of).orElse(OptionalInt.empty());
-    try (RunningProtocols.Claim claim = running.claim(name);
-        PageOption.ServedPage served = page.open(name, prepared.plan(), running);
+    try (PageOption.ServedPage served = page.open(name, prepared.plan(), running);
         MigratableProtocol protocol =
             new MigratableProtocol(
                 prepared.plan(), first, access, prepared.budget(), folder, terminal, signal)) {
@@ -256,7 +280,12 @@ final class RunCommand implements Callable<Integer> {
       throws CommandException {
     StartupBanner text =
         new StartupBanner(
-            prepared.inputs(), protocol.current(), access.files(), url, terminal.command());
+            prepared.inputs(),
+            protocol.current(),
+            protocol.directory(),
+            access.files(),
+            url,
+            terminal.command());
     switch (output) {
       case text -> terminal.print(text.text(time));
       case json -> terminal.print(text.json());

@@ -3,6 +3,7 @@ package dev.dedalus.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.running.Examples;
 import dev.dedalus.cli.running.LocalProtocol;
 import dev.dedalus.cli.running.RouterAccess;
@@ -25,6 +26,7 @@ import java.util.stream.Gatherers;
 final class StartupBanner {
   private final Inputs inputs;
   private final LocalProtocol protocol;
+  private final Optional<DataDirectory> data;
   private final ClientPortFiles files;
   private final Optional<String> page;
   private final String command;
@@ -37,11 +39,13 @@ final class StartupBanner {
   StartupBanner(
       Inputs inputs,
       LocalProtocol protocol,
+      Optional<DataDirectory> data,
       ClientPortFiles files,
       Optional<String> page,
       String command) {
     this.inputs = inputs;
     this.protocol = protocol;
+    this.data = data;
     this.files = files;
     this.page = page;
     this.command = command;
@@ -69,6 +73,9 @@ final class StartupBanner {
       text.append(
           "The routers require a token or a client certificate (docs/operate/authentication.md).\n");
     }
+    text.append(
+        data.map(directory -> "Data directory: " + directory + "\n")
+            .orElse("All state is lost on exit.\n"));
     text.append(processIds());
     text.append("OpenAPI description: ").append(router).append("/openapi.json\n");
     page.ifPresent(url -> text.append("Dashboard: ").append(url).append('\n'));
@@ -89,7 +96,7 @@ final class StartupBanner {
 
   /**
    * The banner as JSON: {@code {"protocol": .., "urls": [..], "processes": [..]}}, with the
-   * additional key {@code "ui"} if there is a dashboard.
+   * additional keys {@code "data"} for a data directory and {@code "ui"} for a dashboard.
    */
   String json() {
     ObjectNode document = JsonNodeFactory.instance.objectNode().put("protocol", inputs.name());
@@ -104,6 +111,7 @@ final class StartupBanner {
           .put("port", member.port())
           .put("healthPort", member.healthPort());
     }
+    data.ifPresent(directory -> document.put("data", directory.toString()));
     page.ifPresent(url -> document.put("ui", url));
     return document.toString();
   }

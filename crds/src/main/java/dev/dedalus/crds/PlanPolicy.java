@@ -26,7 +26,7 @@ public record PlanPolicy(
                 + " migration. With `Safe`, it refuses the change. With `Recreate`, it stops the"
                 + " old pods and starts the new plan on new, empty volumes, which loses all data."
                 + " In both modes, the operator migrates whenever that is possible, and the"
-                + " autoscaler never causes a loss.")
+                + " autoscaler never causes a loss. `Recreate` holds for one loss.")
         @JsonProperty("switch")
         @Default("Safe")
         SwitchMode switchMode,
@@ -35,7 +35,8 @@ public record PlanPolicy(
                 + " `component.relation`. If a new version of the program removes a durable"
                 + " relation or declares it differently, the operator refuses the change until the"
                 + " relation is listed here. An entry `component.table.column` instead allows a new"
-                + " or changed deadline in that column to be due at once, also in a restore.")
+                + " or changed deadline in that column to be due at once, also in a restore."
+                + " Each entry holds for one migration.")
         List<String> discard,
     @JsonPropertyDescription(
             "The image that nodes and routers run after an upgrade of the operator. With `Follow`,"

@@ -139,7 +139,11 @@ class ScheduledBackupE2E {
     try (BackupArchive backup = BackupArchive.open(file, "the backup")) {
       server.put(
           "kv/"
-              + new BackupName(backup.contents().taken(), backup.contents().id(), Optional.empty()),
+              + new BackupName(
+                  backup.contents().taken(),
+                  backup.contents().id(),
+                  Optional.empty(),
+                  Optional.empty()),
           Files.readAllBytes(file));
     }
     apply(after, secret(secretKey()), protocol(9, restore("latest", "kv/")));

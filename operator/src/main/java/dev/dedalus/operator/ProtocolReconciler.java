@@ -24,6 +24,7 @@ import dev.dedalus.operator.tls.TlsServices;
 import dev.dedalus.operator.upgrade.UpgradeQueue;
 import dev.dedalus.operator.validate.ProgramChecks;
 import dev.dedalus.operator.volumes.ClaimRetention;
+import dev.dedalus.operator.volumes.DeploymentIdentity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -38,6 +39,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 
 /** Reconciles {@code DedalusProtocol} resources: observe, decide, build, apply, report. */
 @Singleton
@@ -197,7 +199,9 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
 
     List<DesiredObject> workload = Workload.build(observed, decision, tls);
     Applier.Outcome outcome = applier.apply(workload, tls);
-    return reporter.report(context, writer, decision, outcome);
+    Optional<String> deployment =
+        decision.workload().map(_ -> DeploymentIdentity.of(observed.fetched(), observed.volumes()));
+    return reporter.report(context, writer, decision, outcome, deployment);
   }
 
   @Override

@@ -34,7 +34,8 @@ record Reporter(
       Context<ProtocolResource> context,
       ObjectWriter writer,
       Decision decision,
-      Applier.Outcome outcome) {
+      Applier.Outcome outcome,
+      Optional<String> deployment) {
     Fetched fetched = outcome.volumes().fetched();
     ReconcileAction action = decision.action();
     ProtocolTls tls = outcome.tls();
@@ -52,7 +53,7 @@ record Reporter(
                 built ->
                     outcome
                         .backups()
-                        .addTo(built)
+                        .addTo(deployment.map(built::withDeployment).orElse(built))
                         .withInitializedVolumes(outcome.volumes().initialized()));
 
     warnings

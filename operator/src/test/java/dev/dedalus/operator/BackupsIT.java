@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.admin.s3.Lineage;
 import dev.dedalus.crds.manifest.ManifestReader;
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.resource.SurvivorOrigin;
 import dev.dedalus.crds.status.BackupStatus;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.ProtocolStatus;
@@ -76,7 +78,8 @@ class BackupsIT {
   }
 
   private static JobResult stored(int shards, List<String> omitted) {
-    return new JobResult(new JobResult.Backup(ID, "s3://backups/x", 1_234, shards, omitted), null);
+    return new JobResult(
+        new JobResult.Backup(ID, "s3://backups/x", 1_234, shards, omitted, null), null);
   }
 
   @Test
@@ -85,7 +88,11 @@ class BackupsIT {
     Map<String, String> pods = volumes.podUids();
     operator.apply(NAME, spec(backup("0 0 29 2 *")));
     volumes.await(CronJob.class, all -> all.size() == 1);
-    operator.await(NAME, ConditionType.LastBackupSucceeded, Reason.NoBackupYet);
+    operator.await(
+        NAME,
+        protocol ->
+            protocol.getStatus().condition(ConditionType.LastBackupSucceeded).stream()
+                .anyMatch(one -> one.reason().equals(Reason.NoBackupYet.name())));
     assertEquals("yes", can("create", "pods/store-store-0-0", "portforward"));
     assertEquals("no", can("create", "pods/store-router-0", "portforward"));
     assertEquals("no", can("create", "configmaps"));
@@ -346,6 +353,30 @@ class BackupsIT {
     volumes.await(Job.class, List::isEmpty);
     assertEquals("no", can("create", "configmaps"));
     assertEquals(ID, Objects.requireNonNull(operator.protocol(NAME).getStatus().restore()).id());
+  }
+
+  @Test
+  void aBackupFromSurvivorsIsSentOnlyAfterTheirProtocolHasStopped() throws Exception {
+    operator.apply("old", spec("paused: true"));
+    String uid = operator.protocol("old").getMetadata().getUid();
+    operator.apply(NAME, spec("restore: {backup: latest, source: " + STORAGE + "}"));
+    SurvivorOrigin origin = new SurvivorOrigin(ID, operator.namespace, "old", uid);
+    finish(
+        awaitPod(JobTask.RESOLVE, "secretName"),
+        0,
+        new JobResult(new JobResult.Backup(ID, "s3://backups/x", 1, 1, List.of(), origin), null));
+    ProtocolResource waiting =
+        operator.await(
+            NAME,
+            protocol ->
+                String.valueOf(protocol.getStatus().restore()).contains("hibernate or delete it"));
+    assertNull(Objects.requireNonNull(waiting.getStatus().restore()).id());
+
+    kubectl("delete", "ded/old");
+    awaitPod(JobTask.RESTORE, ID);
+    ProtocolResource restored = operator.protocol(NAME);
+    assertEquals(restored.getMetadata().getUid(), restored.getStatus().deployment());
+    assertEquals(Lineage.of(restored.getMetadata().getUid(), Optional.of(ID)), restored.lineage());
   }
 
   private BackupStatus awaitBackup(Predicate<BackupStatus> condition) {

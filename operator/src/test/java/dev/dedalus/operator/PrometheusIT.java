@@ -144,7 +144,8 @@ class PrometheusIT {
 
   /** Starts a protocol, and returns its URLs and processes. */
   private JsonNode runLocally(String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of("../dedalus", "run", "--output", "json"));
+    List<String> command =
+        new ArrayList<>(List.of("../dedalus", "run", "--temporary", "--output", "json"));
     command.addAll(List.of(arguments));
     Process run =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();

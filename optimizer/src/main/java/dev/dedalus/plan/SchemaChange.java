@@ -170,6 +170,19 @@ public record SchemaChange(
                 + "] allows the loss");
   }
 
+  /**
+   * Returns the entries of {@code discard} that this change uses up.
+   *
+   * @param changesProgram whether deadlines can have changed, whose entries name a column
+   */
+  public List<String> uses(Collection<String> discard, boolean changesProgram) {
+    return discard.stream()
+        .filter(entry ->
+            losses.containsKey(entry)
+                || (changesProgram && entry.indexOf('.') != entry.lastIndexOf('.')))
+        .toList();
+  }
+
   /** Returns the remedies for some losses, each after a semicolon. */
   private String remedies(Collection<String> lost) {
     return lost.stream()

@@ -79,7 +79,7 @@ public final class InputReader {
         checked.map(program ->
             new Inputs(
                 program.source().name(),
-                program.ephemeral(),
+                program.logged(),
                 Workload.equalShares(program),
                 Goals.NONE));
     return new ReadResult(source, Optional.empty(), findings, inputs);

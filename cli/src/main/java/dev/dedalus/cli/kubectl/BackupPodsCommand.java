@@ -5,6 +5,7 @@ import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.cli.running.BackupTarget;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.transfer.Backup;
@@ -58,12 +59,18 @@ final class BackupPodsCommand implements Callable<Integer> {
         throw CommandException.input(name + " has no durable state to back up");
       }
       Map<String, Endpoint> ports = connected.transferPorts(active, nodes);
+      ProtocolResource protocol = connected.protocol(name);
       if (target.isFromSurvivor()) {
-        String uid = connected.protocol(name).getMetadata().getUid();
+        String uid = protocol.getMetadata().getUid();
         return target.takeFromSurvivors(
-            name, plan, ports, new LostQuorum.Kubernetes(connected.namespace(), uid), terminal);
+            name,
+            plan,
+            ports,
+            new LostQuorum.Kubernetes(connected.namespace(), uid),
+            protocol.lineage(),
+            terminal);
       }
-      return target.take(name, plan, ports, terminal);
+      return target.take(name, plan, ports, protocol.lineage(), terminal);
     }
   }
 }

@@ -12,6 +12,7 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PodEndpoint;
 import dev.dedalus.crds.resource.PodPorts;
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.resource.SurvivorOrigin.Workload;
 import dev.dedalus.plan.Plan;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -196,9 +197,6 @@ final class Cluster implements AutoCloseable {
                 .list()
                 .getItems());
   }
-
-  /** The protocol of some name, if it exists, and the pods that are labelled with that name. */
-  record Workload(Optional<ProtocolResource> protocol, List<Pod> pods) {}
 
   /** Looks for a protocol in any namespace. Returns empty if the user lacks the permission. */
   Optional<Workload> workload(String namespace, String name) throws CommandException {

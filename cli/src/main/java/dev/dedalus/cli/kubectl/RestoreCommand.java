@@ -83,7 +83,8 @@ final class RestoreCommand implements Callable<Integer> {
       ProtocolResource protocol = connected.protocol(name);
       String id = backup.contents().id();
       requireWanted(protocol.getSpec().path("restore").path(Restore.BACKUP).textValue(), id);
-      new OldPods(connected, terminal).requireStopped(backup.contents());
+      new OldPods(connected, terminal)
+          .requireStopped(backup.contents(), protocol.getMetadata().getUid());
       String active =
           new RestorePlan(connected, name, terminal)
               .await(protocol, backup.contents().sharding().count());

@@ -94,6 +94,10 @@ final class RunDirectory {
       }
     }
     Files.writeString(root.resolve(DeploymentId.FILE), mark.read().orElseThrow() + "\n");
+    Path restored = data.resolve(LocalLineage.RESTORED_FROM);
+    if (Files.exists(restored)) {
+      Files.copy(restored, root.resolve(LocalLineage.RESTORED_FROM));
+    }
   }
 
   /** Deletes everything. */

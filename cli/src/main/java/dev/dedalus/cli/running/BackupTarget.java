@@ -10,10 +10,12 @@ import dev.dedalus.admin.backup.LostQuorum;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.admin.s3.BackupStore;
+import dev.dedalus.admin.s3.Lineage;
 import dev.dedalus.admin.s3.S3Url;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.admin.transfer.TransferContext;
+import dev.dedalus.cli.local.LocalLineage;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
@@ -105,13 +107,14 @@ public final class BackupTarget {
    * @return the exit status
    * @throws CommandException if a necessary node cannot be copied, or the backup not be stored
    */
-  public int take(String name, Plan plan, Map<String, Endpoint> endpoints, Terminal terminal)
+  public int take(
+      String name, Plan plan, Map<String, Endpoint> endpoints, Lineage lineage, Terminal terminal)
       throws CommandException {
     BackupWriter.Taken taken;
     try {
       Coverage coverage = allNodes ? Coverage.ALL_NODES : Coverage.AVAILABLE_NODES;
       BackupWriter writer = new BackupWriter(name, plan, endpoints, context(terminal));
-      taken = store(destination -> writer.take(coverage, destination));
+      taken = store(lineage, destination -> writer.take(coverage, destination));
     } catch (IOException e) {
       throw CommandException.failed("cannot back up " + name + ": " + Causes.describe(e));
     }
@@ -129,18 +132,19 @@ public final class BackupTarget {
       Plan plan,
       Map<String, Endpoint> endpoints,
       LostQuorum.Origin origin,
+      Lineage lineage,
       Terminal terminal)
       throws CommandException {
     Copier copier =
         scratch -> SurvivorCopies.ofRunning(plan, endpoints, context(terminal), scratch);
-    return takeFromCopies(name, raftService(name, plan), copier, origin, terminal);
+    return takeFromCopies(name, raftService(name, plan), copier, origin, lineage, terminal);
   }
 
   /** Like {@link #take}, from the survivors in the data directory of a stopped Raft service. */
   public int takeFromDirectory(Path directory, Terminal terminal) throws CommandException {
     DataDirectory data = new DataDirectory(directory);
     if (!Files.exists(data.planFile())) {
-      throw CommandException.input(directory + " is not a data directory of 'dedalus run --data'");
+      throw CommandException.input(directory + " is not a data directory of 'dedalus run'");
     }
     try {
       if (OldProcesses.isInUse(data)) {
@@ -153,7 +157,8 @@ public final class BackupTarget {
           scratch ->
               SurvivorCopies.ofStopped(plan, data.nodes(), context(terminal).warnings(), scratch);
       LostQuorum.Origin origin = new LostQuorum.Directory(directory.toRealPath().toString());
-      return takeFromCopies(name, raftService(name, plan), copier, origin, terminal);
+      return takeFromCopies(
+          name, raftService(name, plan), copier, origin, LocalLineage.read(directory), terminal);
     } catch (IOException unreadable) {
       throw CommandException.input(Causes.describe(unreadable));
     }
@@ -170,7 +175,12 @@ public final class BackupTarget {
   }
 
   private int takeFromCopies(
-      String name, RaftService service, Copier copier, LostQuorum.Origin origin, Terminal terminal)
+      String name,
+      RaftService service,
+      Copier copier,
+      LostQuorum.Origin origin,
+      Lineage lineage,
+      Terminal terminal)
       throws CommandException {
     try (TemporaryDirectory scratch = TemporaryDirectory.create()) {
       scratch.deleteOnExit();
@@ -187,6 +197,7 @@ public final class BackupTarget {
           };
       BackupDestination.Stored stored =
           store(
+              lineage,
               destination -> BackupWriter.store(manifest, service.plan(), snapshots, destination));
       BackupWriter.Taken taken = new BackupWriter.Taken(manifest, stored, copies.pauseMillis());
       SurvivorReport report = new SurvivorReport(backup.shards(), service.exchangesMessages());
@@ -206,13 +217,13 @@ public final class BackupTarget {
         Scheduler.SYSTEM, warning -> terminal.errors().println("warning: " + warning));
   }
 
-  private <T> T store(Upload<T> upload) throws IOException, CommandException {
+  private <T> T store(Lineage lineage, Upload<T> upload) throws IOException, CommandException {
     if (!S3Url.isUrl(location)) {
       return upload.to(Backup.to(BackupArguments.file(location)));
     }
     S3Url url = BackupArguments.url(location);
     try (BackupStore store = BackupArguments.store()) {
-      return upload.to(store.destination(url));
+      return upload.to(store.destination(url, lineage, Optional.empty()));
     }
   }
 

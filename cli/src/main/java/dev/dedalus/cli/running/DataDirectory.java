@@ -2,6 +2,7 @@ package dev.dedalus.cli.running;
 
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.transfer.DueRowsException;
+import dev.dedalus.cli.local.LocalLineage;
 import dev.dedalus.cli.local.StartRecords;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
@@ -28,6 +29,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -151,8 +153,7 @@ public final class DataDirectory {
    * @throws CommandException if other rows would be lost, or the directory cannot be read or
    *     written
    */
-  public void prepare(Plan wanted, Collection<String> discard, Terminal terminal)
-      throws CommandException {
+  public void prepare(Plan wanted, Discards discard, Terminal terminal) throws CommandException {
     Path file = folder.resolve(PLAN);
     try {
       if (!Files.exists(file)) {
@@ -162,13 +163,14 @@ public final class DataDirectory {
       }
       Plan stored = PlanJson.read(Files.readString(file));
       requireNodes(stored);
+      UsedDiscards permissions = permissions(discard);
       if (stored.nodesHash().equals(wanted.nodesHash())) {
         new StartRecords(nodes()).add(started(stored));
         return;
       }
       SchemaChange change = change(stored, wanted);
       Optional<String> refusal =
-          change.refusal(discard).or(() -> change.resize().map(_ -> onlyLive()));
+          permissions.refusal(stored, wanted).or(() -> change.resize().map(_ -> onlyLive()));
       if (refusal.isPresent()) {
         throw CommandException.input(
             "cannot migrate the data in " + folder + " to the new plan: " + refusal.get());
@@ -178,8 +180,9 @@ public final class DataDirectory {
           stored,
           wanted,
           ChangedDeadlines.since(stored.program())
-              .addTo(change.conversion(), wanted.program(), discard),
+              .addTo(change.conversion(), wanted.program(), permissions.permitted()),
           terminal);
+      permissions.record(stored, wanted);
       new StartRecords(nodes()).add(started(wanted));
       String cause =
           stored.programText().equals(wanted.programText())
@@ -207,6 +210,11 @@ public final class DataDirectory {
     } catch (IOException e) {
       throw CommandException.failed("cannot use " + folder + ": " + Causes.describe(e));
     }
+  }
+
+  /** Returns what a migration of this directory may discard. */
+  UsedDiscards permissions(Discards discards) throws IOException {
+    return new UsedDiscards(folder, discards);
   }
 
   private String onlyLive() {
@@ -337,10 +345,33 @@ public final class DataDirectory {
         new TemporaryDirectory(nodes()).close();
         throw e;
       }
+      Files.writeString(folder.resolve(LocalLineage.RESTORED_FROM), backup.contents().id() + "\n");
       write(PlanJson.write(plan), disk);
       BackupTarget.warnOfOmissions(backup.contents(), terminal);
     } catch (IOException e) {
       throw CommandException.input(Causes.describe(e));
+    }
+  }
+
+  /**
+   * Deletes the directory, which must be one that no user has chosen. An interruption leaves all of
+   * its data or none.
+   *
+   * @throws CommandException if a node runs on it, or it cannot be deleted
+   */
+  public void reset() throws CommandException {
+    TemporaryDirectory removed =
+        new TemporaryDirectory(folder.resolveSibling(folder.getFileName() + ".deleted"));
+    try (removed) {
+      if (OldProcesses.isInUse(this)) {
+        throw CommandException.input(folder + " is in use; stop its protocol before you reset it");
+      }
+      removed.close();
+      if (Files.exists(folder)) {
+        Files.move(folder, removed.path(), StandardCopyOption.ATOMIC_MOVE);
+      }
+    } catch (IOException e) {
+      throw CommandException.failed("cannot delete " + folder + ": " + Causes.describe(e));
     }
   }
 

@@ -22,7 +22,6 @@ import dev.dedalus.transfer.Backup;
 import dev.dedalus.value.Sha256;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +39,7 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
   private final LocalProtocol from;
   private final Plan to;
   private final DataDirectory directory;
+  private final UsedDiscards permissions;
   private final Conversion conversion;
   private final Optional<PaxosResize> resize;
   private final DataDirectory.Generation target;
@@ -59,19 +59,21 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
    * @param discard relations whose rows may be lost
    * @throws IOException if rows of other relations would be lost
    */
-  LocalMigration(LocalProtocol from, Plan to, DataDirectory directory, Collection<String> discard)
+  LocalMigration(LocalProtocol from, Plan to, DataDirectory directory, Discards discard)
       throws IOException {
     this.from = from;
     this.to = to;
     this.directory = directory;
     var change = DataDirectory.change(from.plan(), to);
-    var refusal = change.refusal(discard);
+    this.permissions = directory.permissions(discard);
+    var refusal = permissions.refusal(from.plan(), to);
     if (refusal.isPresent()) {
+      NextPlan.refuse(from.planFile(), refusal.get());
       throw new IOException(refusal.get());
     }
     this.conversion =
         ChangedDeadlines.since(from.plan().program())
-            .addTo(change.conversion(), to.program(), discard);
+            .addTo(change.conversion(), to.program(), permissions.permitted());
     this.resize = change.resize();
     this.target = directory.next(to);
     this.hasTraffic = RouterTraffic.isPresent(from);
@@ -154,6 +156,7 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
     isInDoubt = true;
     directory.commit(target);
     isDone = true;
+    permissions.record(from.plan(), to);
   }
 
   /** The plan file may have been replaced before a commit failed. */

@@ -71,6 +71,11 @@ public final class MigratableProtocol implements AutoCloseable {
     return current;
   }
 
+  /** The directory of the durable state, or empty if that state is lost on exit. */
+  public Optional<DataDirectory> directory() {
+    return folder;
+  }
+
   /** The information that other commands need to reach the protocol. */
   public RunningProtocol.Reach reach() {
     RunningProtocol.Reach reach = current.reach();

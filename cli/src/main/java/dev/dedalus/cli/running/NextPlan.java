@@ -15,14 +15,11 @@ import java.util.Optional;
  *
  * @param discard relations whose rows may be lost if the new program no longer keeps them
  */
-public record NextPlan(Plan plan, List<String> discard) {
+public record NextPlan(Plan plan, Discards discard) {
   private static final String PLAN = "next.json";
   private static final String DISCARD = "next.discard";
+  private static final String LISTED = "next.listed";
   private static final String REFUSAL = "next.refusal";
-
-  public NextPlan {
-    discard = List.copyOf(discard);
-  }
 
   /**
    * Submits the request.
@@ -33,7 +30,8 @@ public record NextPlan(Plan plan, List<String> discard) {
   public void ask(Path running) throws IOException {
     Path half = running.resolveSibling(PLAN + ".new");
     Files.deleteIfExists(running.resolveSibling(REFUSAL));
-    Files.write(running.resolveSibling(DISCARD), discard);
+    Files.write(running.resolveSibling(DISCARD), discard.given());
+    Files.write(running.resolveSibling(LISTED), discard.listed());
     Files.writeString(half, PlanJson.write(plan));
     Files.move(half, running.resolveSibling(PLAN), StandardCopyOption.ATOMIC_MOVE);
   }
@@ -43,9 +41,13 @@ public record NextPlan(Plan plan, List<String> discard) {
     if (!isAsked(running)) {
       return Optional.empty();
     }
-    Path names = running.resolveSibling(DISCARD);
-    List<String> discard = Files.exists(names) ? Files.readAllLines(names) : List.of();
+    Discards discard =
+        new Discards(lines(running.resolveSibling(LISTED)), lines(running.resolveSibling(DISCARD)));
     return Optional.of(new NextPlan(PlanFile.read(running.resolveSibling(PLAN)), discard));
+  }
+
+  private static List<String> lines(Path file) throws IOException {
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
   }
 
   /** Whether a request is pending, that is, the protocol has not picked it up yet. */

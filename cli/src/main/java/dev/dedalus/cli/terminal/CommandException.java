@@ -28,6 +28,11 @@ public final class CommandException extends Exception {
     return new CommandException(ExitStatus.FAILED, message);
   }
 
+  /** Returns this failure with a further line. */
+  public CommandException withAdvice(String advice) {
+    return new CommandException(status, getMessage() + "\n" + advice);
+  }
+
   /** The exit status of the command. */
   public int status() {
     return status;

@@ -69,7 +69,7 @@ class LostQuorumPodsIT {
       kubectl("patch", "ded/raft", "--type=merge", "--patch={\"spec\":{\"hibernated\":true}}");
       requireRefusal("its pod server still exists");
       kubectl("delete", "pod/server");
-      old.requireStopped(backup);
+      old.requireStopped(backup, "the target");
 
       createPod();
       kubectl("delete", "ded/raft");
@@ -79,7 +79,7 @@ class LostQuorumPodsIT {
       requireRefusal("hibernate or delete it");
       create("raft", ", restore: {backup: " + backup.id() + "}");
       createPod();
-      old.requireStopped(backup);
+      old.requireStopped(backup, "the target");
     } finally {
       cluster.kubectl("delete", "namespace", NAMESPACE, "--wait=false");
     }

@@ -12,6 +12,7 @@ import dev.dedalus.cli.local.ProcessSpec;
 import dev.dedalus.cli.local.StartRecords;
 import dev.dedalus.cli.process.PartitionedNetwork;
 import dev.dedalus.cli.running.DataDirectory;
+import dev.dedalus.cli.running.Discards;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.PlanJson;
@@ -122,7 +123,7 @@ final class Deployment implements AutoCloseable {
     TransferSecret.random().write(secret);
     String json = Files.readString(plan);
     store.prepare(
-        PlanJson.read(json), List.of(), new Terminal(System.out, System.out, false, "dedalus"));
+        PlanJson.read(json), Discards.NONE, new Terminal(System.out, System.out, false, "dedalus"));
     Path data = store.nodes();
     Path logs = Files.createTempDirectory(directory, "logs-");
     StartRecords records = new StartRecords(data);

@@ -27,6 +27,9 @@ final class CliProcess implements AutoCloseable {
   /** A program that runs as two processes, for tests that do not depend on the protocol. */
   static final String ECHO = "cli/src/test/resources/dev/dedalus/cli/process/echo.ded";
 
+  /** The parent of the default data directories, within the temporary directory. */
+  static final String STATE = "state";
+
   private static final Duration WAIT_MAX = Duration.ofMinutes(8);
 
   private final List<String> arguments;
@@ -82,6 +85,7 @@ final class CliProcess implements AutoCloseable {
       throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().put("XDG_RUNTIME_DIR", temporary.toString());
+    builder.environment().put("XDG_STATE_HOME", temporary.resolve(STATE).toString());
     return new CliProcess(command, builder.start());
   }
 
@@ -104,6 +108,7 @@ final class CliProcess implements AutoCloseable {
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().put("XDG_RUNTIME_DIR", temporary.toString());
+    builder.environment().put("XDG_STATE_HOME", temporary.resolve(STATE).toString());
     return new CliProcess(List.of(arguments), builder.start());
   }
 

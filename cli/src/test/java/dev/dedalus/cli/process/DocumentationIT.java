@@ -64,7 +64,7 @@ class DocumentationIT {
     for (String command : commands) {
       assertDone(shortened(words(command)));
     }
-    assertEquals(List.of(), CliProcess.files(temporary));
+    assertEquals(List.of(temporary.resolve(CliProcess.STATE)), CliProcess.files(temporary));
   }
 
   /** Where the documentation shows how a protocol is run as planned, it is called so. */

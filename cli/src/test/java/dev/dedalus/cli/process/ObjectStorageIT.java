@@ -52,7 +52,8 @@ class ObjectStorageIT {
       JsonNode taken = backUp();
       assertEquals("[\"replica-2-0\"]", taken.path("omitted").toString());
       latest = taken.path("file").asText();
-      assertTrue(latest.endsWith("Z-" + taken.path("id").asText() + ".backup"), latest);
+      assertTrue(
+          latest.matches(".*Z-" + taken.path("id").asText() + "-of-\\w{12}\\.backup"), latest);
       assertFailure(
           3,
           "check the credentials",

@@ -20,10 +20,15 @@ import java.util.OptionalLong;
 
 /** A protocol that {@code run} runs. */
 record Running(CliProcess command, Path temporary, JsonNode description) implements AutoCloseable {
-  /** Starts a protocol and waits until it takes requests. */
+  /**
+   * Starts a protocol and waits until it takes requests. It starts empty without {@code --data}.
+   */
   static Running start(Path temporary, String... arguments) throws IOException {
     List<String> all = new ArrayList<>(List.of("run", "--output", "json"));
     all.addAll(List.of(arguments));
+    if (!all.contains("--data")) {
+      all.add("--temporary");
+    }
     return of(CliProcess.start(temporary, all.toArray(String[]::new)), temporary);
   }
 

@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +40,7 @@ class DataDirectoryTest {
   void migratingToTheRecordedPlanUsesAnotherDirectoryEachTime() throws Exception {
     Plan plan = plan();
     DataDirectory data = new DataDirectory(folder);
-    data.prepare(plan, List.of(), TERMINAL);
+    data.prepare(plan, Discards.NONE, TERMINAL);
     Files.createDirectories(data.nodes());
     for (int migration = 0; migration < 3; migration++) {
       Path live = data.nodes();
@@ -65,7 +64,7 @@ class DataDirectoryTest {
   void aNewDirectoryAndItsPlanAreClosedToOtherUsers() throws Exception {
     Path created = folder.resolve("data");
     DataDirectory data = new DataDirectory(created);
-    data.prepare(plan(), List.of(), TERMINAL);
+    data.prepare(plan(), Discards.NONE, TERMINAL);
     assertEquals("rwx------", permissions(created));
     assertEquals("rw-------", permissions(data.planFile()));
   }
@@ -75,7 +74,7 @@ class DataDirectoryTest {
   void theFencesOfAnUncommittedCutoverAreRemovedUnlessTheNodeRuns() throws Exception {
     Plan plan = plan();
     DataDirectory data = new DataDirectory(folder);
-    data.prepare(plan, List.of(), TERMINAL);
+    data.prepare(plan, Discards.NONE, TERMINAL);
     Path node = data.nodes().resolve(Backup.nodes(plan).getFirst().name());
     try (Disk locked = DirectoryDisk.take(node)) {
       Fence.on(locked).raise(new FenceId(1, 1));
@@ -96,14 +95,14 @@ class DataDirectoryTest {
   void anEditedPlanFileIsRefusedInsteadOfStartingEmpty() throws Exception {
     Plan plan = plan();
     DataDirectory data = new DataDirectory(folder);
-    data.prepare(plan, List.of(), TERMINAL);
+    data.prepare(plan, Discards.NONE, TERMINAL);
     DataDirectory.Generation next = data.next(plan);
     Files.createDirectories(next.nodes());
     data.commit(next);
     Files.writeString(folder.resolve("plan.json"), "\r\n", StandardOpenOption.APPEND);
 
     CommandException refused =
-        assertThrows(CommandException.class, () -> data.prepare(plan, List.of(), TERMINAL));
+        assertThrows(CommandException.class, () -> data.prepare(plan, Discards.NONE, TERMINAL));
 
     assertTrue(String.valueOf(refused.getMessage()).contains(next.nodes().toString()));
   }

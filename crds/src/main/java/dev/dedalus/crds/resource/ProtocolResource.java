@@ -4,9 +4,11 @@ import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.admin.s3.Lineage;
 import dev.dedalus.crds.DedalusProtocol;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.status.ProtocolStatus;
+import dev.dedalus.crds.status.RestoreStatus;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crd.generator.annotation.SchemaSwap;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -17,6 +19,8 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,5 +81,14 @@ public final class ProtocolResource extends CustomResource<JsonNode, ProtocolSta
     manifest.putObject("metadata").put("name", getMetadata().getName());
     manifest.set("spec", getSpec());
     return manifest.toString();
+  }
+
+  /** Returns where the protocol's data comes from, for the names of its backups. */
+  public Lineage lineage() {
+    return Lineage.of(
+        Objects.toString(getStatus().deployment(), getMetadata().getUid()),
+        Optional.ofNullable(getStatus().restore())
+            .map(RestoreStatus::id)
+            .or(() -> Optional.ofNullable(getSpec().at("/restore/backup").textValue())));
   }
 }

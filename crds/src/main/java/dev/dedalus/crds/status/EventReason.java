@@ -73,6 +73,10 @@ public enum EventReason {
       Type.WARNING, "A backup was stored, but expired backups could not be deleted."),
   Restored(Type.NORMAL, "All nodes have started from a backup in object storage."),
   RestoreFailed(Type.WARNING, "An attempt to restore from object storage failed for a new reason."),
+  OldPodsUnchecked(
+      Type.WARNING,
+      "A backup from survivors is being restored, and the operator cannot see whether their pods"
+          + " have stopped."),
   TlsModeChanged(Type.NORMAL, "The operator has begun the next round of a switch to or from TLS."),
   CertificatesIssued(Type.NORMAL, "The named Secrets have new certificates."),
   CaReplacementStarted(Type.NORMAL, "A new CA is in the trust bundle."),

@@ -102,13 +102,21 @@ public record ProtocolStatus(
     @JsonPropertyDescription(
             "The generation of the spec with which the protocol began to wait for an upgrade. No pod"
                 + " restarts for the upgraded operator's sake while that generation is current.")
-        @Nullable Long queuedGeneration) {
+        @Nullable Long queuedGeneration,
+    @JsonPropertyDescription(
+            "The identity of the deployment, which its pods, volumes and backups record. It is the"
+                + " UID of the protocol that first had the data.")
+        @Nullable String deployment,
+    @JsonPropertyDescription(
+            "The permissions in `spec.plan` that a change has already used: `Recreate`, and entries"
+                + " of `discard`. They have no effect until you remove them and add them again.")
+        List<String> usedPermissions) {
 
   /** Nothing was looked at yet. */
   public static final ProtocolStatus NONE =
       new ProtocolStatus(
           -1, List.of(), null, null, null, List.of(), null, List.of(), List.of(), null, null, null,
-          null, null, null, null, null, null, null, null, null);
+          null, null, null, null, null, null, null, null, null, null, List.of());
 
   @SuppressWarnings("NullAway") // what a document leaves out is null
   public ProtocolStatus {
@@ -116,6 +124,7 @@ public record ProtocolStatus(
     components = components == null ? List.of() : List.copyOf(components);
     fragileAnswers = fragileAnswers == null ? List.of() : List.copyOf(fragileAnswers);
     endpoints = endpoints == null ? List.of() : List.copyOf(endpoints);
+    usedPermissions = usedPermissions == null ? List.of() : List.copyOf(usedPermissions);
   }
 
   /**
@@ -174,6 +183,20 @@ public record ProtocolStatus(
     Copy copy = new Copy();
     copy.conditions = all;
     copy.queuedGeneration = queued;
+    return copy.build();
+  }
+
+  /** Returns a copy with the identity of the deployment. */
+  public ProtocolStatus withDeployment(String identity) {
+    Copy copy = new Copy();
+    copy.deployment = identity;
+    return copy.build();
+  }
+
+  /** Returns a copy with other used permissions. */
+  public ProtocolStatus withUsedPermissions(List<String> used) {
+    Copy copy = new Copy();
+    copy.usedPermissions = used;
     return copy.build();
   }
 
@@ -312,6 +335,8 @@ public record ProtocolStatus(
     @Nullable CutoverStatus cutover = cutover();
     @Nullable String initializedVolumes = initializedVolumes();
     @Nullable Long queuedGeneration = queuedGeneration();
+    @Nullable String deployment = deployment();
+    List<String> usedPermissions = usedPermissions();
 
     ProtocolStatus build() {
       return new ProtocolStatus(
@@ -335,7 +360,9 @@ public record ProtocolStatus(
           restore,
           cutover,
           initializedVolumes,
-          queuedGeneration);
+          queuedGeneration,
+          deployment,
+          usedPermissions);
     }
   }
 }

@@ -21,7 +21,7 @@ public record RestoreStatus(
             "The most recent attempt that failed. The operator tries again every minute.")
         @Nullable JobFailure lastFailure,
     @JsonPropertyDescription(
-            "Why the Job cannot start, as a message for people. The field is absent otherwise.")
+            "Why the restore cannot proceed, as a message for people. The field is absent otherwise.")
         @Nullable String waitingFor,
     @JsonPropertyDescription(
             "Why the Job first runs the backup's own program: the program has changed, and the"

@@ -1,6 +1,7 @@
 package dev.dedalus.operator.backup;
 
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.resource.SurvivorOrigin;
 import dev.dedalus.crds.status.JobFailure;
 import dev.dedalus.operator.apply.ApiErrors;
 import dev.dedalus.operator.apply.Applied;
@@ -28,6 +29,7 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.net.HttpURLConnection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -92,6 +94,38 @@ final class JobApi {
   /** Whether it is recorded that all nodes have received their backup. */
   boolean isRestored() {
     return Fetch.isRestored(client(), protocol);
+  }
+
+  /** The UID of the protocol. */
+  String uid() {
+    return protocol.getUid();
+  }
+
+  /** Looks for a backup's origin. Returns empty if the operator has no access to its namespace. */
+  Optional<SurvivorOrigin.Workload> workload(SurvivorOrigin origin) {
+    try {
+      return Optional.of(
+          new SurvivorOrigin.Workload(
+              client()
+                  .resources(ProtocolResource.class)
+                  .inNamespace(origin.namespace())
+                  .withField("metadata.name", origin.name())
+                  .list()
+                  .getItems()
+                  .stream()
+                  .findFirst(),
+              client()
+                  .pods()
+                  .inNamespace(origin.namespace())
+                  .withLabel(ObjectLabels.PROTOCOL, origin.name())
+                  .list()
+                  .getItems()));
+    } catch (KubernetesClientException refusal) {
+      if (refusal.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+        return Optional.empty();
+      }
+      throw refusal;
+    }
   }
 
   private List<Pod> pods(Job job) {

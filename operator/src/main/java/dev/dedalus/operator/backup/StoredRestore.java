@@ -1,6 +1,7 @@
 package dev.dedalus.operator.backup;
 
 import dev.dedalus.crds.Restore;
+import dev.dedalus.crds.resource.SurvivorOrigin;
 import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.JobFailure;
 import dev.dedalus.crds.status.RestoreStatus;
@@ -57,9 +58,31 @@ record StoredRestore(JobApi api, Consumer<ProtocolEvent> events, Instant now) {
       return completed(before);
     }
     JobResult.Backup found = before.id() == null ? api.result(end.get()).backup() : null;
-    return found == null
-        ? before.withWaitingFor(null)
-        : new RestoreStatus(found.id(), found.shards(), null, null, null, null);
+    if (found == null) {
+      return before.withWaitingFor(null);
+    }
+    // Without the ID in the status, no Job sends the backup.
+    return Optional.ofNullable(found.survivors())
+        .flatMap(this::obstacle)
+        .map(before::withWaitingFor)
+        .orElseGet(() -> new RestoreStatus(found.id(), found.shards(), null, null, null, null));
+  }
+
+  private Optional<String> obstacle(SurvivorOrigin origin) {
+    String subject =
+        "backup %s is from the survivors of %s".formatted(origin.backup(), origin.name());
+    Optional<SurvivorOrigin.Workload> workload = api.workload(origin);
+    if (workload.isEmpty()) {
+      events.accept(
+          new ProtocolEvent(
+              EventReason.OldPodsUnchecked,
+              subject
+                  + ", which must have stopped. The operator has no access to namespace "
+                  + origin.namespace()));
+    }
+    return workload
+        .flatMap(found -> origin.obstacle(found, api.uid()))
+        .map(evidence -> subject + ", and " + evidence);
   }
 
   private RestoreStatus completed(RestoreStatus before) {
@@ -111,7 +134,8 @@ record StoredRestore(JobApi api, Consumer<ProtocolEvent> events, Instant now) {
                     stored.alignment() != null));
     Optional<Job> actual = api.restoreJob();
     if (actual.isPresent()) {
-      if (!Fingerprint.isSame(actual.get(), desired) || isDue(actual.get())) {
+      if (!Fingerprint.isSame(actual.get(), desired)
+          || (stored.waitingFor() == null && isDue(actual.get()))) {
         api.delete(actual.get());
       }
     } else if (stored.shards() == null

@@ -16,6 +16,7 @@ import dev.dedalus.operator.plan.OperatorSettings;
 import dev.dedalus.operator.plan.PlanOutcome;
 import dev.dedalus.operator.plan.PlanSearch;
 import dev.dedalus.operator.plan.PlanStore;
+import dev.dedalus.operator.validate.LossPermissions;
 import dev.dedalus.operator.validate.Validated;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Optional;
@@ -258,7 +259,14 @@ public final class PlanSelector {
               : "would lose "
                   + loss.get()
                   + now.map(remarks(fetched, valid)::maxPodsHint).orElse("");
-      String message = "plan " + name(wanted) + " " + reason + "; " + remedy(spec, now, next);
+      String message =
+          "plan "
+              + name(wanted)
+              + " "
+              + reason
+              + "; "
+              + remedy(spec, now, next)
+              + new LossPermissions(fetched.protocol()).note();
       return keep(new Verdict.Refused(name(wanted), message), running, spec);
     }
     if (spec.plan().approval() == PlanPolicy.Approval.Manual && !wanted.getSpec().hasApproval()) {

@@ -5,6 +5,7 @@ import dev.dedalus.admin.backup.BackupWriter;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.s3.BackupName;
 import dev.dedalus.admin.s3.BackupStore;
+import dev.dedalus.admin.s3.Lineage;
 import dev.dedalus.admin.s3.Retention;
 import dev.dedalus.admin.s3.S3Url;
 import dev.dedalus.admin.transfer.Scheduler;
@@ -12,7 +13,6 @@ import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.crds.ScheduledBackup;
 import dev.dedalus.crds.Tls;
 import dev.dedalus.crds.status.ProtocolStatus;
-import dev.dedalus.value.Sha256;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -25,13 +25,13 @@ record BackupRun(JobCluster cluster, BackupStore store, TransferContext context)
   static final Duration MIGRATION_WAIT_MAX = Duration.ofMinutes(10);
 
   private static final Duration POLL = Duration.ofSeconds(5);
-  private static final int OWNER_BYTES = 6;
 
   JobResult run() throws IOException {
     JobSettings settings = cluster.settings();
     String plan = awaitActivePlan();
     JobCluster.Nodes nodes = cluster.nodes(plan);
-    Optional<String> owner = Optional.of(Sha256.hex(settings.uid(), OWNER_BYTES));
+    Optional<String> owner = Optional.of(Lineage.abbreviate(settings.uid()));
+    Lineage lineage = cluster.protocol().lineage();
     BackupWriter.Taken taken =
         new BackupWriter(settings.protocol(), nodes.plan(), nodes.endpoints(), context)
             .take(
@@ -39,13 +39,13 @@ record BackupRun(JobCluster cluster, BackupStore store, TransferContext context)
                 manifest -> {
                   // After a migration's commit, the old nodes lack the writes to the new plan.
                   cluster.requireActive(plan);
-                  return store.destination(settings.url(), owner).open(manifest);
+                  return store.destination(settings.url(), lineage, owner).open(manifest);
                 });
     BackupManifest manifest = taken.contents();
     JobResult.Backup stored =
         JobResult.Backup.of(manifest, taken.stored().location(), taken.stored().bytes());
     try {
-      deleteExpired(new BackupName(manifest.taken(), manifest.id(), owner));
+      deleteExpired(new BackupName(manifest.taken(), manifest.id(), owner, Optional.of(lineage)));
       return new JobResult(stored, null);
     } catch (IOException failed) {
       return new JobResult(stored, Causes.describe(failed));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.dedalus.admin.backup.BackupManifest;
+import dev.dedalus.crds.resource.SurvivorOrigin;
 import dev.dedalus.encoding.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -29,9 +30,17 @@ public record JobResult(
    * A backup in object storage.
    *
    * @param omitted the first omitted logical nodes
+   * @param survivors the protocol that must have stopped before a restore
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Backup(String id, String url, long bytes, int shards, List<String> omitted) {
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Backup(
+      String id,
+      String url,
+      long bytes,
+      int shards,
+      List<String> omitted,
+      @Nullable SurvivorOrigin survivors) {
     public Backup {
       omitted = List.copyOf(omitted);
     }
@@ -42,10 +51,8 @@ public record JobResult(
           url,
           bytes,
           manifest.sharding().count(),
-          manifest.omittedLogicalNodes().stream()
-              .limit(OMITTED_MAX)
-              .map(Object::toString)
-              .toList());
+          manifest.omittedLogicalNodes().stream().limit(OMITTED_MAX).map(Object::toString).toList(),
+          SurvivorOrigin.of(manifest).orElse(null));
     }
   }
 

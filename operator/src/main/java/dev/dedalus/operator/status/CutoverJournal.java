@@ -122,8 +122,7 @@ public final class CutoverJournal implements CutoverAttempt.Journal {
 
   @Override
   public void commit() throws IOException {
-    ProtocolStatus committed =
-        ProtocolStatusWriter.committed(protocol.getStatus(), change, clock.instant());
+    ProtocolStatus committed = ProtocolStatusWriter.committed(protocol, change, clock.instant());
     write(committed.withCutover(attempt.in(State.Committed)));
   }
 

@@ -24,6 +24,7 @@ import dev.dedalus.operator.scale.GoalReport;
 import dev.dedalus.operator.scale.ScaledSpec;
 import dev.dedalus.operator.tls.TlsReport;
 import dev.dedalus.operator.upgrade.UpgradeReport;
+import dev.dedalus.operator.validate.LossPermissions;
 import dev.dedalus.operator.validate.ProgramSummary;
 import dev.dedalus.operator.validate.Validated;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -110,13 +111,13 @@ public final class ProtocolStatusWriter {
    * write. A later reconcile reads it, and replaces the pods.
    */
   public void commit(ReconcileAction.Commit change) {
-    ProtocolStatus status = committed(protocol.getStatus(), change, clock.instant());
+    ProtocolStatus status = committed(protocol, change, clock.instant());
     writeEvents(status, Applied.NOTHING, List.of(), Optional.empty());
     var _ = replace(protocol, status, context);
   }
 
   static ProtocolStatus committed(
-      ProtocolStatus before, ReconcileAction.Commit change, Instant time) {
+      ProtocolResource protocol, ReconcileAction.Commit change, Instant time) {
     String name = change.to().getMetadata().getName();
     Instant now = time.truncatedTo(ChronoUnit.SECONDS);
     Optional<String> message =
@@ -124,7 +125,14 @@ public final class ProtocolStatusWriter {
             .loss()
             .map(state -> "at " + now + ", the change to plan " + name + " discarded " + state)
             .map(text -> Truncation.toCharacters(text, Condition.MESSAGE_MAX));
-    return before.committed(name, message.orElse(null));
+    ProtocolStatus status = protocol.getStatus().committed(name, message.orElse(null));
+    LossPermissions permissions = new LossPermissions(protocol);
+    return switch (change.kind()) {
+      case RECREATE -> change.loss().isPresent() ? permissions.afterRecreate(status) : status;
+      case FENCE ->
+          permissions.afterMigration(
+              status, change.from().orElseThrow().getSpec().plan(), change.to().getSpec().plan());
+    };
   }
 
   /**
@@ -201,7 +209,8 @@ public final class ProtocolStatusWriter {
       Optional<ProgramSummary> program,
       UnaryOperator<ProtocolStatus> addBackups) {
     Instant now = clock.instant();
-    ProtocolStatus status = StatusBuilder.of(inputs, now);
+    ProtocolStatus status =
+        StatusBuilder.of(inputs, now).withUsedPermissions(new LossPermissions(protocol).used());
     status = TlsCondition.add(status, inputs.before(), tls, now);
     status = GoalCondition.add(status, inputs.before(), goal, now);
     status = UpgradeCondition.add(status, inputs.before(), upgrade, now);

@@ -134,7 +134,9 @@ public final class StatusBuilder {
         inputs.before().restore(),
         inputs.before().cutover(),
         inputs.before().initializedVolumes(),
-        inputs.before().queuedGeneration());
+        inputs.before().queuedGeneration(),
+        inputs.before().deployment(),
+        inputs.before().usedPermissions());
   }
 
   private void open() {

@@ -45,7 +45,8 @@ public final class Validation {
     if (spec != null && spec.path("hibernated").asBoolean()) {
       return Optional.of(new Validated.Hibernated());
     }
-    ManifestResult result = ManifestReader.read("spec", resource.manifestText());
+    ManifestResult result =
+        ManifestReader.read("spec", new LossPermissions(resource).withoutUsed().manifestText());
     if (result.manifest().isEmpty()) {
       return Optional.of(new Validated.Invalid(Reason.SpecInvalid, problems(result.problems())));
     }

@@ -50,7 +50,9 @@ class InterruptionNoticeTest {
             null,
             null,
             null,
-            null));
+            null,
+            null,
+            List.of()));
     return protocol;
   }
 

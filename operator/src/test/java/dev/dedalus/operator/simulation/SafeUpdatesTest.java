@@ -14,6 +14,7 @@ import dev.dedalus.crds.status.Reason;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -169,6 +170,26 @@ class SafeUpdatesTest {
     assertEquals(
         Optional.of("PodsRefused"),
         cluster.condition(ConditionType.Stalled).map(one -> one.reason()));
+  }
+
+  @Test
+  void aRecreateThatStaysInTheSpecAllowsNoSecondLoss() {
+    SimulatedCluster cluster = new SimulatedCluster("{}");
+    cluster.edit("{durability: {mode: Ephemeral}, plan: {switch: Recreate}}");
+    cluster.await(() -> cluster.protocol().getStatus().lastDataLoss() != null);
+    cluster.awaitReady();
+    String plan = cluster.protocol().getStatus().activePlan();
+
+    cluster.restartOperator(0);
+    cluster.edit("durability: {mode: Log}");
+    String refusal = cluster.awaitReason(ConditionType.Stalled, Reason.StateWouldBeLost);
+    assertTrue(refusal.contains("an earlier change has used Recreate"), refusal);
+    assertEquals(plan, cluster.protocol().getStatus().activePlan());
+
+    cluster.edit("plan: {switch: Safe}");
+    cluster.await(() -> cluster.protocol().getStatus().usedPermissions().isEmpty());
+    cluster.edit("plan: {switch: Recreate}");
+    cluster.await(() -> !Objects.equals(plan, cluster.protocol().getStatus().activePlan()));
   }
 
   @Test

@@ -43,15 +43,15 @@ public final class BackupStore implements Closeable {
     this.listings = listings;
   }
 
-  /** Returns a destination that replaces an object, or adds a backup to a directory. */
-  public BackupDestination destination(S3Url url) {
-    return destination(url, Optional.empty());
-  }
-
-  /** Like {@link #destination(S3Url)}, with the {@link BackupName#owner} of a scheduled backup. */
-  public BackupDestination destination(S3Url url, Optional<String> owner) {
+  /**
+   * Returns a destination that replaces an object, or adds a backup to a directory.
+   *
+   * @param owner the {@link BackupName#owner} of a scheduled backup
+   */
+  public BackupDestination destination(S3Url url, Lineage lineage, Optional<String> owner) {
     return manifest -> {
-      BackupName name = new BackupName(manifest.taken(), manifest.id(), owner);
+      BackupName name =
+          new BackupName(manifest.taken(), manifest.id(), owner, Optional.of(lineage));
       return new S3Upload(s3, url.isDirectory() ? url.resolve(name.toString()) : url, uploads);
     };
   }
@@ -96,7 +96,7 @@ public final class BackupStore implements Closeable {
   /**
    * Returns the URL itself if it names an object, or else the latest backup in that directory.
    *
-   * @throws FileNotFoundException if the directory has no backup
+   * @throws FileNotFoundException if the directory has no backup, or those of unrelated deployments
    */
   public S3Url latest(S3Url url) throws IOException {
     if (!url.isDirectory()) {
@@ -105,6 +105,13 @@ public final class BackupStore implements Closeable {
     List<BackupName> backups = list(url);
     if (backups.isEmpty()) {
       throw new FileNotFoundException("there is no backup in " + url);
+    }
+    Optional<String> unrelated = BackupHistory.unrelated(backups);
+    if (unrelated.isPresent()) {
+      throw new FileNotFoundException(
+          ("%s has no latest backup, because it holds backups of unrelated deployments: %s."
+                  + " Restore one of them by its name or ID (docs/operate/backups.md#the-latest-backup)")
+              .formatted(url, unrelated.get()));
     }
     return url.resolve(backups.getLast().toString());
   }

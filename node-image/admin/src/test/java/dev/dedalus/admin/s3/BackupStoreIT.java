@@ -35,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BackupStoreIT {
+  private static final Lineage LINEAGE = Lineage.of("store", Optional.empty());
+
   /** The smallest part that S3 accepts. */
   private static final int PART = 5 << 20;
 
@@ -76,7 +78,8 @@ class BackupStoreIT {
 
   private static BackupDestination.Stored put(BackupStore to, S3Url url, int second, byte[] bytes)
       throws IOException {
-    try (BackupDestination.Pending pending = to.destination(url).open(manifest(second))) {
+    try (BackupDestination.Pending pending =
+        to.destination(url, LINEAGE, Optional.empty()).open(manifest(second))) {
       pending.out().write(bytes[0]);
       pending.out().write(bytes, 1, bytes.length - 1);
       return pending.commit();
@@ -112,7 +115,8 @@ class BackupStoreIT {
   void anUploadThatIsNotCommittedLeavesTheEarlierObject() throws IOException {
     S3Url url = url("replaced");
     var _ = put(store, url, 0, content(10));
-    try (BackupDestination.Pending pending = store.destination(url).open(manifest(1))) {
+    try (BackupDestination.Pending pending =
+        store.destination(url, LINEAGE, Optional.empty()).open(manifest(1))) {
       pending.out().write(content(PART + 1));
       assertEquals(1, unfinishedUploads().size());
     }

@@ -14,7 +14,8 @@ class RetentionTest {
   private static final Optional<String> OWN = Optional.of("0123456789ab");
 
   private static BackupName name(int day, Optional<String> owner) {
-    return new BackupName(Instant.EPOCH.plus(Duration.ofDays(day)), "b%011d".formatted(day), owner);
+    return new BackupName(
+        Instant.EPOCH.plus(Duration.ofDays(day)), "b%011d".formatted(day), owner, Optional.empty());
   }
 
   /** Day 1 is a manual backup, and day 2 belongs to another protocol. */

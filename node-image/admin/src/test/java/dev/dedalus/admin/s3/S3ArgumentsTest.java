@@ -72,7 +72,11 @@ class S3ArgumentsTest {
     assertFalse(
         longest
             .resolve(
-                new BackupName(Instant.EPOCH, "b0123456789a", Optional.of("0123456789ab"))
+                new BackupName(
+                        Instant.EPOCH,
+                        "b0123456789a",
+                        Optional.of("0123456789ab"),
+                        Optional.of(Lineage.of("any", Optional.of("b0123456789b"))))
                     .toString())
             .isDirectory());
     assertThrows(IllegalArgumentException.class, () -> new S3Url("backups", "d" + longest.key()));
@@ -125,7 +129,11 @@ class S3ArgumentsTest {
   @Test
   void aNameHasTheTimeAndTheId() {
     BackupName name =
-        new BackupName(Instant.parse("2026-03-04T05:06:07.089Z"), "b39a2c71d80e", Optional.empty());
+        new BackupName(
+            Instant.parse("2026-03-04T05:06:07.089Z"),
+            "b39a2c71d80e",
+            Optional.empty(),
+            Optional.empty());
     assertEquals("20260304T050607.089Z-b39a2c71d80e.backup", name.toString());
     assertEquals(Optional.of(name), BackupName.parse(name.toString()));
   }
