@@ -1,18 +1,21 @@
 package dev.dedalus.inputs;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * The text of a file as editors save it: UTF-8, or another Unicode encoding with a mark that says
  * so. Which of the many encodings without a mark was meant cannot be known, so these are refused.
  */
 public final class FileText {
-  private static final char MARK = '\uFEFF';
-
   private FileText() {}
 
   /** The bytes are in no encoding that is taken. */
@@ -29,37 +32,39 @@ public final class FileText {
     }
   }
 
+  /** Wraps a file's bytes, so that they start after the mark. */
+  public static BOMInputStream withoutMark(InputStream bytes) throws IOException {
+    return BOMInputStream.builder()
+        .setInputStream(bytes)
+        .setByteOrderMarks(
+            ByteOrderMark.UTF_8,
+            ByteOrderMark.UTF_16LE,
+            ByteOrderMark.UTF_16BE,
+            ByteOrderMark.UTF_32LE,
+            ByteOrderMark.UTF_32BE)
+        .get();
+  }
+
+  /** Returns the encoding that a file's mark announces, or else the given one. */
+  public static Charset charset(BOMInputStream file, Charset unmarked) throws IOException {
+    return file.hasBOM() ? Charset.forName(file.getBOMCharsetName()) : unmarked;
+  }
+
   /** The text, without its mark. */
   public static String of(byte[] bytes) throws WrongEncodingException {
-    Charset charset = charset(bytes);
-    ByteBuffer in = ByteBuffer.wrap(bytes);
-    CharBuffer out = CharBuffer.allocate(bytes.length + 1);
-    CoderResult result = charset.newDecoder().decode(in, out, true);
-    if (result.isError()) {
-      throw new WrongEncodingException(
-          "is not valid %s text: line %d has the byte %02X; save the file as UTF-8"
-              .formatted(charset, line(out), bytes[in.position()]));
+    try (BOMInputStream file = withoutMark(new ByteArrayInputStream(bytes))) {
+      Charset charset = charset(file, StandardCharsets.UTF_8);
+      ByteBuffer in = ByteBuffer.wrap(file.readAllBytes());
+      CharBuffer out = CharBuffer.allocate(bytes.length);
+      if (charset.newDecoder().decode(in, out, true).isError()) {
+        throw new WrongEncodingException(
+            "is not valid %s text: line %d has the byte %02X; save the file as UTF-8"
+                .formatted(charset, line(out), in.get()));
+      }
+      return out.flip().toString();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
     }
-    out.flip();
-    if (out.hasRemaining() && out.charAt(0) == MARK) {
-      out.get();
-    }
-    return out.toString();
-  }
-
-  /** Returns the encoding that the first bytes of a file announce, or else UTF-8. */
-  public static Charset charset(byte[] bytes) {
-    int first = at(bytes, 0) << 8 | at(bytes, 1);
-    int second = at(bytes, 2) << 8 | at(bytes, 3);
-    if ((first == 0xFFFE && second == 0) || (first == 0 && second == 0xFEFF)) {
-      return StandardCharsets.UTF_32;
-    }
-    return first == 0xFFFE || first == 0xFEFF ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-  }
-
-  /** A byte, or one that no mark has. */
-  private static int at(byte[] bytes, int index) {
-    return index < bytes.length ? bytes[index] & 0xFF : 1;
   }
 
   /** The line that decoding has come to. */

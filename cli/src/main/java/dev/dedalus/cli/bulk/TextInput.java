@@ -8,10 +8,10 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** The text of a file, without its byte order mark, and with a limit on the length of a row. */
 final class TextInput extends FilterReader {
@@ -44,11 +44,8 @@ final class TextInput extends FilterReader {
     if (hex.equals("504b0304") || hex.equals("d0cf11e0")) {
       throw new IOException("it is a workbook or an archive; save it as CSV");
     }
-    boolean hasUtf8Mark = hex.startsWith("efbbbf");
-    Charset marked = FileText.charset(start);
-    Charset charset = hasUtf8Mark || !marked.equals(StandardCharsets.UTF_8) ? marked : given;
-    InputStream bytes = Files.newInputStream(file);
-    bytes.skipNBytes(hasUtf8Mark ? 3 : 0);
+    BOMInputStream bytes = FileText.withoutMark(Files.newInputStream(file));
+    Charset charset = FileText.charset(bytes, given);
     return new TextInput(
         new InputStreamReader(
             bytes,

@@ -3,6 +3,7 @@ package dev.dedalus.cli.tune;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.advice.source.TextDiff;
 import dev.dedalus.cli.terminal.CommandException;
+import dev.dedalus.inputs.FileText;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.List;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * A file with its new text, and the encoding that it must keep.
@@ -20,24 +22,15 @@ import java.util.List;
  * @param mark the byte order mark, or the empty string
  */
 record EditedFile(Path path, Charset charset, String mark, String text) {
-  private static final List<Charset> CHARSETS =
-      List.of(
-          StandardCharsets.UTF_8,
-          StandardCharsets.UTF_16LE,
-          StandardCharsets.UTF_16BE,
-          StandardCharsets.UTF_32LE,
-          StandardCharsets.UTF_32BE);
-
   /** Fails unless the file still has the text that the edit was made for. */
   static EditedFile read(TextDiff edit) throws CommandException {
     try {
       Path path = Path.of(edit.name()).toRealPath();
-      byte[] bytes = Files.readAllBytes(path);
-      for (Charset charset : CHARSETS) {
-        for (String mark : List.of("", "\uFEFF")) {
-          if (Arrays.equals(bytes, (mark + edit.before()).getBytes(charset))) {
-            return new EditedFile(path, charset, mark, edit.after());
-          }
+      try (BOMInputStream file = FileText.withoutMark(Files.newInputStream(path))) {
+        Charset charset = FileText.charset(file, StandardCharsets.UTF_8);
+        if (Arrays.equals(file.readAllBytes(), edit.before().getBytes(charset))) {
+          String mark = file.hasBOM() ? String.valueOf(ByteOrderMark.UTF_BOM) : "";
+          return new EditedFile(path, charset, mark, edit.after());
         }
       }
     } catch (IOException e) {

@@ -12,38 +12,32 @@ import java.util.regex.Pattern;
  * that was copied from a web page often has one, and YAML then reports an unrelated problem.
  */
 final class UnusualSpaces {
-  /** Each line that is tried costs another reading of the manifest. */
-  static final int LINES_MAX = 20;
-
   private static final Pattern INVISIBLE = Pattern.compile("[\\u200B\\u2060]");
   private static final Pattern UNUSUAL = Pattern.compile("[\\p{Zs}\\u200B\\u2060&&[^ ]]");
+  private static final Pattern BEFORE_COMMENT_OR_QUOTE =
+      Pattern.compile("(?m)^[^#\"'\\n]*?(" + UNUSUAL.pattern() + ")");
 
   private UnusualSpaces() {}
 
   /**
-   * Returns the problem of the first line whose unusual spaces affect the manifest's problems. They
-   * are harmless in comments and in quoted strings.
+   * Returns the problem of the first unusual space, if such spaces affect the manifest's problems.
+   * They are harmless in comments and in quoted strings, so one outside of those is preferred.
    *
    * @param problems the problems of the text
    * @param reader returns the problems of a corrected text
    */
   static Optional<ManifestProblem> find(
       String text, List<ManifestProblem> problems, Function<String, List<ManifestProblem>> reader) {
-    Matcher found = UNUSUAL.matcher(text);
-    int from = 0;
-    for (int tried = 0; tried < LINES_MAX && found.find(from); tried++) {
-      int newline = text.indexOf('\n', found.start());
-      from = newline < 0 ? text.length() : newline;
-      String visible = INVISIBLE.matcher(text.substring(found.start(), from)).replaceAll("");
-      String corrected =
-          text.substring(0, found.start())
-              + UNUSUAL.matcher(visible).replaceAll(" ")
-              + text.substring(from);
-      if (!outline(reader.apply(corrected)).equals(outline(problems))) {
-        return Optional.of(problem(text, found.start()));
-      }
+    Matcher any = UNUSUAL.matcher(text);
+    if (!any.find()) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    String corrected = UNUSUAL.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll(" ");
+    if (outline(reader.apply(corrected)).equals(outline(problems))) {
+      return Optional.empty();
+    }
+    Matcher outside = BEFORE_COMMENT_OR_QUOTE.matcher(text);
+    return Optional.of(problem(text, outside.find() ? outside.start(1) : any.start()));
   }
 
   /** Leaves out messages, which may quote the character, and columns, which it may shift. */

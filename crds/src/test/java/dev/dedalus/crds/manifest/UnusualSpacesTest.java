@@ -38,14 +38,10 @@ class UnusualSpacesTest {
   }
 
   @Test
-  void triesALimitedNumberOfLines() {
+  void findsTheCharacterAfterManyHarmlessOnes() {
     String broken = MANIFEST.replace("Version: ", "Version:\u00A0");
-    int limit = UnusualSpaces.LINES_MAX;
 
-    assertEquals(List.of(limit + ":12 " + NO_BREAK), problems(COMMENT.repeat(limit - 1) + broken));
-    assertEquals(
-        List.of(limit + 2 + ":5 mapping values are not allowed here"),
-        problems(COMMENT.repeat(limit) + broken));
+    assertEquals(List.of("101:12 " + NO_BREAK), problems(COMMENT.repeat(100) + broken));
   }
 
   private static List<String> problems(String text) {

@@ -2,19 +2,20 @@ package dev.dedalus.operator.tls;
 
 import dev.dedalus.pem.Pem;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
 import java.util.List;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemWriter;
 
 /**
  * Writes the PEM entries of Secrets, and reads them with {@link Pem}. Invalid text causes an
  * IllegalArgumentException that does not quote it.
  */
 final class PemText {
-  private static final int LINE_LENGTH = 64;
-
   private PemText() {}
 
   /** Returns the certificates of a chain or a bundle, and none for an empty text. */
@@ -52,7 +53,12 @@ final class PemText {
   }
 
   private static String block(String type, byte[] bytes) {
-    String lines = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(bytes);
-    return "-----BEGIN " + type + "-----\n" + lines + "\n-----END " + type + "-----\n";
+    StringWriter text = new StringWriter();
+    try (PemWriter writer = new PemWriter(text)) {
+      writer.writeObject(new PemObject(type, bytes));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return text.toString();
   }
 }
