@@ -95,6 +95,8 @@ class GrantsE2E {
     granted.remove("/pods/portforward create");
     // Only the update of a router that is down needs it (BadChangesE2E).
     granted.remove("/pods delete");
+    // Only a change of certificates needs it (TlsIT).
+    granted.remove("/secrets update");
     // Only backups and restores need these (ScheduledBackupE2E, BackupsIT).
     granted.removeIf(right -> right.matches("(batch|rbac.*)/\\w+ (get|create|patch|delete)"));
     String user = "system:serviceaccount:" + Charts.NAMESPACE + ":" + ACCOUNT;

@@ -79,16 +79,16 @@ class QuotaIT {
       request get(id: int, key: string) sharded by key -> found;
       reply added(id: int);
       reply truncated(id: int);
-      reply found(id: int, size: int) per shard (size);
+      reply found(id: int, size: int);
       component shelf {
-        table number(n: int, half: int) until gone(n);
-        number(n, n / 2) :- add(_, _, _, a, b), n in a..b.
-        gone(n) :- truncate(_, _, _, size), number(n, _), n >= size.
-        halves(h, count(n)) :- number(n, h).
-        size(sum(k; h)) :- halves(h, k).
+        table number(key: string, n: int, half: int) until gone(key, n);
+        number(key, n, n / 2) :- add(_, _, key, a, b), n in a..b.
+        gone(key, n) :- truncate(_, _, key, size), number(key, n, _), n >= size.
+        halves(key, h, count(n)) :- number(key, n, h).
+        size(key, sum(k; h)) :- halves(key, h, k).
         added@c(id) :~ add(c, id, _, _, _).
         truncated@c(id) :~ truncate(c, id, _, _).
-        found@c(id, n) :~ get(c, id, _), size(n).
+        found@c(id, n) :~ get(c, id, key), size(key, n).
         // more rules
       }
       """;
@@ -345,8 +345,8 @@ class QuotaIT {
     String tooManyTicks =
         """
         table begun();
-        begun() :+ size(5000).
-        left(9999999) :+ size(5000), !begun().
+        begun() :+ size(_, 5000).
+        left(9999999) :+ size(_, 5000), !begun().
         left(n - 1) :+ left(n), n > 0.
         found@c(id, n) :~ get(c, id, _), left(n).
         """;
@@ -355,7 +355,7 @@ class QuotaIT {
 
   @Test
   void aMigrationIsRefusedIfTheFirstStepExhaustsTheHeap() throws Exception {
-    String tooManyRows = "gone(0 - k) :- size(n), n == 5000, k in 1..n * n * n.";
+    String tooManyRows = "gone(key, 0 - k) :- size(key, n), n == 5000, k in 1..n * n * n.";
     assertRefused(SMALL_HEAP, tooManyRows, "OutOfMemoryError");
   }
 
