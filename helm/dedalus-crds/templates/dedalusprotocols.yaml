@@ -772,11 +772,15 @@ spec:
                   properties:
                     approval:
                       default: Automatic
-                      description: "Whether a new plan needs approval. With `Automatic`, the operator applies the plan at once. With `Manual`, the plan waits until a user runs `kubectl dedalus approve`."
+                      description: "Whether a new plan needs approval. With `Automatic`, the operator applies the plan at once. With `Manual`, the plan waits until a user runs `kubectl dedalus approve`. A change of rules that could make replicas diverge always waits."
                       enum:
                         - Automatic
                         - Manual
                       type: string
+                    assumeIndependentKeys:
+                      default: false
+                      description: "If true, the planner may add shards to your own program although its `sharded by` is not proved. Shards give wrong results if a request uses the state of another key. Services and library programs do not need this field."
+                      type: boolean
                     costFactors:
                       additionalProperties:
                         type: number

@@ -7,6 +7,7 @@ import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.running.Discards;
 import dev.dedalus.cli.running.LastMigration;
 import dev.dedalus.cli.running.NextPlan;
+import dev.dedalus.cli.running.RuleChangeOption;
 import dev.dedalus.cli.running.RunningProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.running.StoredData;
@@ -72,6 +73,8 @@ final class ApplyCommand implements Callable<Integer> {
               + " With SERVICE.TABLE.COLUMN, allow a new deadline to be due at once.")
   private List<String> others = List.of();
 
+  @Mixin private RuleChangeOption ruleChange = new RuleChangeOption();
+
   @Option(
       names = "--output",
       paramLabel = "FORMAT",
@@ -113,6 +116,7 @@ final class ApplyCommand implements Callable<Integer> {
         throw CommandException.input(
             "cannot migrate " + name + " to the new plan: " + refusal.get());
       }
+      ruleChange.require(runningData(name), prepared.get().inputs(), next);
       AlignedCopy.warn(new RuleChange(now.program(), next.program()), terminal);
       if (output == OutputFormat.text) {
         terminal.print(PlanTable.of(name, next) + "\n");

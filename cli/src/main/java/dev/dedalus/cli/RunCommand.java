@@ -10,6 +10,7 @@ import dev.dedalus.cli.running.LocalProtocol;
 import dev.dedalus.cli.running.MigratableProtocol;
 import dev.dedalus.cli.running.OldProcesses;
 import dev.dedalus.cli.running.RouterAccess;
+import dev.dedalus.cli.running.RuleChangeOption;
 import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.running.StoredData;
 import dev.dedalus.cli.table.BenchTable;
@@ -136,6 +137,7 @@ final class RunCommand implements Callable<Integer> {
               + " With SERVICE.TABLE.COLUMN, allow a new deadline to be due at once.")
   private List<String> others = List.of();
 
+  @Mixin private RuleChangeOption ruleChange = new RuleChangeOption();
   @Mixin private PageOption page = new PageOption();
 
   @Option(
@@ -193,6 +195,9 @@ final class RunCommand implements Callable<Integer> {
           CommandException.usage(
               source.file()
                   + " is a plan without WALs; a data directory needs one with durability.mode Log"));
+    }
+    if (prepared.isPresent()) {
+      ruleChange.require(stored, prepared.get().inputs(), prepared.get().plan());
     }
     return prepared;
   }

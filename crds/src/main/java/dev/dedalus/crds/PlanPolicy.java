@@ -15,12 +15,18 @@ public record PlanPolicy(
     @JsonPropertyDescription(
             "Whether a new plan needs approval. With `Automatic`, the operator applies the plan at"
                 + " once. With `Manual`, the plan waits until a user runs `kubectl dedalus"
-                + " approve`.")
+                + " approve`. A change of rules that could make replicas diverge always waits.")
         @Default("Automatic")
         Approval approval,
     @JsonPropertyDescription(
             "Restricts the rewrites that the planner may use. By default, it may use all of them.")
         Rewrites rewrites,
+    @JsonPropertyDescription(
+            "If true, the planner may add shards to your own program although its `sharded by` is"
+                + " not proved. Shards give wrong results if a request uses the state of another"
+                + " key. Services and library programs do not need this field.")
+        @Default("false")
+        boolean assumeIndependentKeys,
     @JsonPropertyDescription(
             "What the operator does if a new plan cannot receive the current state by live"
                 + " migration. With `Safe`, it refuses the change. With `Recreate`, it stops the"

@@ -79,12 +79,16 @@ public final class ManifestInputs {
   }
 
   private static Inputs inputs(Manifest manifest, CheckedProgram program) {
-    return new Inputs(
-        manifest.protocol().metadata().name(),
-        program,
-        ManifestWorkload.of(manifest, program),
-        ManifestGoals.of(manifest.protocol()),
-        ManifestProfile.of(manifest.protocol().spec().plan()));
+    Inputs inputs =
+        new Inputs(
+            manifest.protocol().metadata().name(),
+            program,
+            ManifestWorkload.of(manifest, program),
+            ManifestGoals.of(manifest.protocol()),
+            ManifestProfile.of(manifest.protocol().spec().plan()));
+    return ShardingClaim.isUnaccepted(manifest, program)
+        ? inputs.withShards(ShardingClaim.BOUNDS)
+        : inputs;
   }
 
   /**
@@ -141,6 +145,9 @@ public final class ManifestInputs {
     Optional<CheckedProgram> program = program();
     program.ifPresent(checked -> add(ManifestWorkload.check(manifest, checked)));
     program.ifPresent(checked -> add(ManifestProfile.checkFactors(manifest, checked)));
+    program
+        .flatMap(checked -> ShardingClaim.warning(manifest, checked))
+        .ifPresent(problem -> findings.add(ManifestFindings.of(source, problem).asWarning()));
     if (program.isEmpty() || findings.stream().anyMatch(one -> one.error() && !one.isRefusal())) {
       return Optional.empty();
     }

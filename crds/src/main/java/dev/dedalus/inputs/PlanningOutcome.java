@@ -4,6 +4,7 @@ import dev.dedalus.advice.Advice;
 import dev.dedalus.advice.Adviser;
 import dev.dedalus.advice.Tuning;
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.crds.manifest.ManifestCode;
 import dev.dedalus.crds.manifest.Place;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
@@ -187,6 +188,9 @@ public record PlanningOutcome(
     Span spot = reading.manifest().map(manifest -> spot(manifest.place(path))).orElse(Span.NONE);
     String change = isLibraryProgram(reading) ? goal.helpWithoutEdits() : goal.help();
     String help = path.endsWith("minPods") ? change.replace("maxPods", "minPods") : change;
+    if (isThroughput(goal) && hasUnacceptedKeys(reading)) {
+      help += ". For more shards, " + ShardingClaim.REMEDY;
+    }
     String edits =
         advice
             .map(found -> sentence(found.advice()))
@@ -201,6 +205,11 @@ public record PlanningOutcome(
         path,
         goal.message(),
         help + edits);
+  }
+
+  private static boolean hasUnacceptedKeys(ReadResult reading) {
+    return reading.findings().stream()
+        .anyMatch(one -> one.code().equals(ManifestCode.UNPROVED_SHARDING.code()));
   }
 
   private static boolean isLibraryProgram(ReadResult reading) {

@@ -87,6 +87,17 @@ public final class RecordedState {
     if (haveSameProgram(running, wanted) || wanted.replication() == null) {
       return Optional.empty();
     }
+    return Stream.concat(
+            divergence(running, wanted).stream(),
+            change(running, wanted).stream().flatMap(change -> change.warnings().stream()))
+        .reduce((first, second) -> first + "; " + second);
+  }
+
+  /** Says how a migration could make replicas diverge; empty if it cannot. */
+  public static Optional<String> divergence(PlanContent running, PlanContent wanted) {
+    if (haveSameProgram(running, wanted) || wanted.replication() == null) {
+      return Optional.empty();
+    }
     Map<String, String> before = new TreeMap<>();
     if (running.replication() == null) {
       running.components().stream()
@@ -95,10 +106,7 @@ public final class RecordedState {
     } else {
       before.putAll(running.replication().unpositioned());
     }
-    return Stream.concat(
-            RuleChange.warning(before, wanted.replication().unpositioned()).stream(),
-            change(running, wanted).stream().flatMap(change -> change.warnings().stream()))
-        .reduce((first, second) -> first + "; " + second);
+    return RuleChange.warning(before, wanted.replication().unpositioned());
   }
 
   /** Returns the plan's number of shards, which is a lower bound for later plans of its data. */

@@ -87,7 +87,8 @@ class CorpusE2E {
     store.fill(name);
 
     createProgram("tuned", folder.resolve("dynamo.ded"));
-    String onlyShards = "\n  plan: {rewrites: {disabled: [role-decoupling]}}";
+    String onlyShards =
+        "\n  plan: {assumeIndependentKeys: true, rewrites: {disabled: [role-decoupling]}}";
     store.run(name, spec("tuned", 9) + shared + onlyShards);
     assertTrue(Integer.parseInt(store.field("ded/" + name, "{.status.shards}")) > 1);
     store.requireAll(name);

@@ -184,7 +184,12 @@ class HibernationIT {
   }
 
   private static String spec(int maxPods) {
-    return ShardedStore.PROGRAM + "\ngoals: {maxPods: " + maxPods + "}\n";
+    return ShardedStore.PROGRAM
+        + "\ngoals: {maxPods: "
+        + maxPods
+        + "}\n"
+        + ShardedStore.ASSUMED
+        + "\n";
   }
 
   private void hibernate(String spec) {

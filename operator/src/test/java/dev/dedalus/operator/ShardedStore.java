@@ -24,10 +24,24 @@ public final class ShardedStore {
       """
           .replace("\n", " ");
 
+  /** The field that lets the planner add shards to the program. */
+  public static final String ASSUMED = "plan: {assumeIndependentKeys: true}";
+
   private ShardedStore() {}
 
-  /** The manifest of the protocol {@code shop} with these comma-separated fields. */
+  /**
+   * The manifest of the protocol {@code shop} with these comma-separated fields, and {@link
+   * #ASSUMED}.
+   */
   public static String manifest(String spec) {
+    return manifestWithoutAssumption(
+        spec.contains("plan: {")
+            ? spec.replace("plan: {", ASSUMED.replace("}", ", "))
+            : ASSUMED + ", " + spec);
+  }
+
+  /** The manifest with only these fields. */
+  public static String manifestWithoutAssumption(String spec) {
     return """
     apiVersion: dedalus.dev/v1alpha1
     kind: DedalusProtocol

@@ -53,7 +53,12 @@ class ShardsIT {
   }
 
   private static String spec(int maxPods) {
-    return ShardedStore.PROGRAM + "\ngoals: {maxPods: " + maxPods + "}\n";
+    return ShardedStore.PROGRAM
+        + "\ngoals: {maxPods: "
+        + maxPods
+        + "}\n"
+        + ShardedStore.ASSUMED
+        + "\n";
   }
 
   private ProtocolStatus status() {

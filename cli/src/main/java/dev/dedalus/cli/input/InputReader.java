@@ -5,6 +5,7 @@ import dev.dedalus.inputs.FolderFiles;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ManifestInputs;
 import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.inputs.ShardingClaim;
 import dev.dedalus.inputs.TypedValues;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
@@ -81,7 +82,9 @@ public final class InputReader {
                 program.source().name(),
                 program.logged(),
                 Workload.equalShares(program),
-                Goals.NONE));
+                ShardingClaim.isUnproved(program)
+                    ? Goals.NONE.withShards(ShardingClaim.BOUNDS)
+                    : Goals.NONE));
     return new ReadResult(source, Optional.empty(), findings, inputs);
   }
 

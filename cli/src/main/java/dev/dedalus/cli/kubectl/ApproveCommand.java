@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
       "  kubectl dedalus approve voting-small",
       "  kubectl dedalus approve voting-small --plan voting-small-ceed01afe7",
       "",
-      "A plan awaits approval only with spec.plan.approval Manual, and not if it was refused"
+      "A plan awaits approval with spec.plan.approval Manual, or if its rules could make replicas diverge,"
+          + " but not if it was refused"
           + " with StateWouldBeLost. Use --plan in scripts. Review a plan that adds shards with"
           + " care, because the number of shards never falls again.",
       "",

@@ -4,6 +4,7 @@ import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.cli.running.AlignedCopy;
 import dev.dedalus.cli.running.BackupSource;
 import dev.dedalus.cli.running.BackupTarget;
+import dev.dedalus.cli.running.RuleChangeOption;
 import dev.dedalus.cli.running.TemporaryDirectory;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code kubectl dedalus restore}. */
@@ -64,6 +66,8 @@ final class RestoreCommand implements Callable<Integer> {
       description = "Backup to restore: a file, or s3://BUCKET/PATH.")
   private String file = "";
 
+  @Mixin private RuleChangeOption ruleChange = new RuleChangeOption();
+
   RestoreCommand(Terminal terminal, ClusterOptions cluster) {
     this.terminal = terminal;
     this.cluster = cluster;
@@ -94,7 +98,7 @@ final class RestoreCommand implements Callable<Integer> {
       ClusterRestore restore =
           new ClusterRestore(
               new RestoreApi(connected, name), protocol, id, active, plan.placement(), endpoints);
-      Conversion conversion = restore.conversionOf(backup.archive());
+      Conversion conversion = restore.conversionOf(backup.archive(), ruleChange.isGiven());
       BackupTarget.warnOfOmissions(backup.contents(), terminal);
       int started =
           restore.isComplete()

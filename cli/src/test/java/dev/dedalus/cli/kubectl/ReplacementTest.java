@@ -109,6 +109,7 @@ class ReplacementTest {
         metadata: {name: shop}
         spec:
           goals: %s
+          plan: {assumeIndependentKeys: true}
           program:
             inline: |
               program shop;

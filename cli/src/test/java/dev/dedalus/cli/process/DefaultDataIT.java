@@ -88,6 +88,24 @@ class DefaultDataIT {
     }
   }
 
+  @Test
+  @Tag("slow-storage")
+  void otherRulesForReplicasWithoutALogPositionNeedConsent() throws Exception {
+    String replicated =
+        PROGRAM
+            .replace("registry {", "registry[2] {")
+            .replace(" -> fresh", " to all registry -> fresh");
+    Path file = Files.writeString(work.resolve("names.ded"), replicated);
+    assertEquals("fresh", claim("--base", file.toString()));
+
+    Files.writeString(
+        file, replicated.replace(":+ claim(_, _, name)", ":+ claim(_, _, name), name != \"\""));
+    CliProcess refused = CliProcess.run(temporary, "run", "--base", file.toString());
+    assertEquals(1, refused.status(), refused::toString);
+    assertTrue(refused.errors().contains("add --accept-rule-change"), refused::toString);
+    assertEquals("taken", claim("--base", "--accept-rule-change", file.toString()));
+  }
+
   private String manifest(String notes) throws IOException {
     String text =
         """

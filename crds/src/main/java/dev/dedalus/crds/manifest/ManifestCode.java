@@ -11,7 +11,8 @@ public enum ManifestCode {
   UNKNOWN_PROGRAM("DED-0807", "unknown library program"),
   NEEDS_CLUSTER("DED-0808", "reference requires a cluster"),
   PARAMETER("DED-0810", "invalid parameter"),
-  UNKNOWN_NAME("DED-0811", "unknown request or component");
+  UNKNOWN_NAME("DED-0811", "unknown request or component"),
+  UNPROVED_SHARDING("DED-0812", "sharding is not proved");
 
   private final String code;
   private final String title;

@@ -12,11 +12,13 @@ import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.crds.Restore;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Conversion;
+import dev.dedalus.replication.RuleChange;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Restores a backup into the pods of a plan, for the restore Job and for {@code kubectl dedalus
@@ -60,9 +62,21 @@ public record ClusterRestore(
   /**
    * Returns what the nodes do with the rows of a backup.
    *
+   * @param acceptsRuleChange whether the user accepts that lagging replicas could diverge
    * @throws IOException if the plan's program cannot take the rows, or rebuild the omitted nodes
    */
-  public Conversion conversionOf(BackupArchive backup) throws IOException {
+  public Conversion conversionOf(BackupArchive backup, boolean acceptsRuleChange)
+      throws IOException {
+    Optional<String> divergence =
+        acceptsRuleChange || protocol.getSpec().at("/program/library").isTextual()
+            ? Optional.empty()
+            : backup.program().changeTo(placement.program()).flatMap(RuleChange::warning);
+    if (divergence.isPresent()) {
+      throw new IOException(
+          divergence.get()
+              + ". Declare the log position, restore with the backup's program, or use kubectl dedalus"
+              + " restore --accept-rule-change");
+    }
     new FaultTolerance(placement).requireRecoverable(backup.omitted());
     return backup.conversionTo(
         placement.program(),

@@ -58,6 +58,7 @@ record PlanRemarks(
     Goals.Autoscale range = valid.spec().goals().autoscale();
     if (range == null
         || !valid.program().sharded()
+        || valid.program().hasUnacceptedKeys()
         || goals.throughputPerSecond().isEmpty()
         || 2 * shards <= range.shardsLimit()
         || shards == Shard.COUNT_MAX) {

@@ -269,7 +269,10 @@ public final class PlanSelector {
               + new LossPermissions(fetched.protocol()).note();
       return keep(new Verdict.Refused(name(wanted), message), running, spec);
     }
-    if (spec.plan().approval() == PlanPolicy.Approval.Manual && !wanted.getSpec().hasApproval()) {
+    boolean needsApproval =
+        spec.plan().approval() == PlanPolicy.Approval.Manual
+            || (migrates && mayDiverge(valid, running.orElseThrow(), next));
+    if (needsApproval && !wanted.getSpec().hasApproval()) {
       String message = approvalRequest(wanted, now.filter(_ -> migrates));
       return keep(new Verdict.AwaitingApproval(name(wanted), message), running, spec);
     }
@@ -285,6 +288,13 @@ public final class PlanSelector {
     PlanResource target =
         StateLoss.hasLogs(next) ? store.recordOnNewVolumes(fetched, valid, wanted) : wanted;
     return new ReconcileAction.Recreate(running, target, loss);
+  }
+
+  /** The library's own changes never alter what a write stores. */
+  private static boolean mayDiverge(Validated.Valid valid, PlanResource running, PlanContent next) {
+    return valid.spec().program().library() == null
+        && !valid.isSpecOf(running)
+        && RecordedState.divergence(running.getSpec().plan(), next).isPresent();
   }
 
   /** A plan with too few shards for its backup can never receive it, and so holds no state. */

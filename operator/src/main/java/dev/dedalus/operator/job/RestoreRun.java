@@ -57,7 +57,7 @@ record RestoreRun(JobCluster cluster, JobSettings.Wanted wanted, Path secret, Pa
         object.isPresent()
             ? open(object.get())
             : BackupArchive.open(aligned, "the aligned backup")) {
-      Conversion conversion = restore.conversionOf(backup);
+      Conversion conversion = restore.conversionOf(backup, false);
       Optional<String> obstacle =
           ReplicaPositions.obstacleIn(backup, backup.program().logsBefore(placement.program()));
       if (obstacle.isPresent()) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.cost.CostFactors;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.inputs.ShardingClaim;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -116,6 +117,9 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
     }
     if (routersNeeded() > plan.valid().goals().routersMax()) {
       return "the routers could not serve more nodes, so raise spec.access.routers.max";
+    }
+    if (plan.valid().program().hasUnacceptedKeys()) {
+      return "the planner adds no shards, so " + limit + ShardingClaim.REMEDY;
     }
     return "the planner finds no faster plan within spec.goals.autoscale, so "
         + limit

@@ -84,7 +84,9 @@ record RunningPlan(PlanResource resource, Validated.Valid valid) {
   /** Whether the planner may divide the keys among more partitions. */
   boolean isShardable() {
     return shards() > 1
-        || (valid.program().sharded() && !valid.goals().disabled().contains(ShardingRewrite.NAME));
+        || (valid.program().sharded()
+            && !valid.program().hasUnacceptedKeys()
+            && !valid.goals().disabled().contains(ShardingRewrite.NAME));
   }
 
   /** The predicted throughput at which the busiest node is fully busy; 0 without an estimate. */

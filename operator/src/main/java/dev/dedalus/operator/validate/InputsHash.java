@@ -59,6 +59,9 @@ public final class InputsHash {
     if (!spec.plan().costFactors().isEmpty()) {
       inputs.put("costFactors", spec.plan().costFactors());
     }
+    if (spec.plan().assumeIndependentKeys()) {
+      inputs.put("assumeIndependentKeys", true);
+    }
     ClientCalls calls = ManifestWorkload.calls(spec);
     if (!calls.equals(ClientCalls.BINARY)) {
       inputs.put("calls", List.of(calls.tls(), calls.tokens()));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.inputs.ShardingClaim;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.PlanHash;
@@ -25,6 +26,7 @@ import java.util.function.Predicate;
  * @param hash as a plan of the program records it
  * @param workload the share of each request
  * @param sharded whether the program declares {@code sharded by}
+ * @param hasUnacceptedKeys whether the planner adds no shards, because that clause is not proved
  * @param clientColumns the columns of type {@code client} in each request and channel
  * @param shardedSchema the schema with two shards, if the program is sharded and durable
  * @param refusals the errors that keep only a new program from running, as a message
@@ -35,6 +37,7 @@ public record ProgramSummary(
     Map<String, JsonNode> parameters,
     Map<String, Double> workload,
     boolean sharded,
+    boolean hasUnacceptedKeys,
     Map<String, List<String>> clientColumns,
     Optional<DurableSchema> shardedSchema,
     Optional<String> refusals,
@@ -51,6 +54,7 @@ public record ProgramSummary(
         parameters,
         workload,
         sharded,
+        reading.manifest().filter(one -> ShardingClaim.isUnaccepted(one, program)).isPresent(),
         clientColumns(program),
         sharded && program.durable()
             ? Optional.of(DurableSchema.of(Placement.asWritten(program).withShards(2)))

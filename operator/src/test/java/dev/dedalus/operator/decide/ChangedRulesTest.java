@@ -1,5 +1,6 @@
 package dev.dedalus.operator.decide;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.operator.InMemoryProtocol;
@@ -24,11 +25,17 @@ class ChangedRulesTest {
   }
 
   @Test
-  void warnsDuringTheMigrationAndBeforeItsApproval() {
-    assertTrue(statusAfter(STORE, ChangedRulesTest::otherRules).contains(WARNING));
-    assertTrue(
-        statusAfter(STORE, spec -> otherRules(spec) + ", plan: {approval: Manual}")
-            .contains(WARNING));
+  void otherRulesWaitForAnApprovalAndWarnDuringTheMigration() {
+    InMemoryProtocol protocol = new InMemoryProtocol(ShardedStore.manifest(STORE));
+    var _ = protocol.deploy();
+    protocol.edit(ShardedStore.manifest(otherRules(STORE)));
+
+    var waiting = assertInstanceOf(Verdict.AwaitingApproval.class, protocol.decide().verdict());
+    assertTrue(waiting.message().contains(WARNING), waiting.message());
+
+    protocol.approve(waiting.plan());
+    var migration = assertInstanceOf(ReconcileAction.Migrate.class, protocol.decide());
+    assertTrue(protocol.status(migration).conditions().toString().contains(WARNING));
   }
 
   @Test

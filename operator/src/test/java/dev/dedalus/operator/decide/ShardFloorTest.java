@@ -4,6 +4,7 @@ import static dev.dedalus.operator.ShardedStore.LARGE;
 import static dev.dedalus.operator.ShardedStore.PROGRAM;
 import static dev.dedalus.operator.ShardedStore.SMALL;
 import static dev.dedalus.operator.ShardedStore.manifest;
+import static dev.dedalus.operator.ShardedStore.manifestWithoutAssumption;
 import static dev.dedalus.operator.ShardedStore.withPods;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -51,6 +52,25 @@ class ShardFloorTest {
     ReconcileAction action = protocol.decideOnce();
     assertInstanceOf(ReconcileAction.Apply.class, action, action.verdict()::toString);
     assertInstanceOf(Verdict.Running.class, action.verdict());
+  }
+
+  @Test
+  void anUnprovedDeclarationAddsNoShardsAndExistingOnesStay() {
+    protocol.edit(manifestWithoutAssumption(withPods(LARGE)));
+    assertEquals(1, shards(protocol.deploy().plan()));
+
+    protocol.edit(manifest(withPods(LARGE)));
+    int shards = shards(protocol.migrate().plan());
+    assertTrue(shards > 1);
+
+    protocol.edit(manifestWithoutAssumption(withPods(20 * LARGE)));
+    ReconcileAction larger = protocol.decide();
+    assertInstanceOf(Verdict.Running.class, larger.verdict());
+    PlanResource next =
+        larger instanceof ReconcileAction.Migrate migrate
+            ? migrate.to()
+            : larger.activePlan().orElseThrow();
+    assertEquals(shards, shards(next));
   }
 
   @Test

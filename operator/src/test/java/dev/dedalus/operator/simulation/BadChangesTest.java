@@ -27,7 +27,8 @@ class BadChangesTest {
   private static final String MANUAL = "plan: {approval: Manual}";
   private static final String OTHER_PROGRAM =
       ShardedStore.PROGRAM.replace(
-          "table stamps(", "table spare(n: int); spare(n) :- put(_, n, _, _). table stamps(");
+          "table stamps(",
+          "table spare(n: int) init (0); log position spare; spare(n) :- put(_, n, _, _). table stamps(");
   private static final String TOO_MUCH_MEMORY = "resources: {limits: {memory: 2Gi}}";
   private static final String LIMIT = "maximum memory usage per Container is 1Gi";
 

@@ -82,6 +82,7 @@ record Release(String image, ProgramChecks checks, PlanSearch search, int concur
                 program.parameters(),
                 program.workload(),
                 program.sharded(),
+                program.hasUnacceptedKeys(),
                 program.clientColumns(),
                 program.shardedSchema(),
                 Optional.empty(),

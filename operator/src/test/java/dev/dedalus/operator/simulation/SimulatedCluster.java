@@ -105,7 +105,8 @@ final class SimulatedCluster {
   SimulatedCluster(String fields) {
     servers = new Servers(store, clock);
     startOperator();
-    create(yaml("{" + ShardedStore.withPods(ShardedStore.SMALL) + "}"));
+    create(
+        yaml("{" + ShardedStore.withPods(ShardedStore.SMALL) + ", " + ShardedStore.ASSUMED + "}"));
     // Certificates would take most of the time.
     edit("tls: {peers: Disabled}");
     edit(fields);

@@ -92,11 +92,13 @@ final class ShardKeys {
         key.flow().declared().stream()
             .anyMatch(one ->
                 one.domain().is(Domain.Mark.COUNTER) && key.flow().reachesClients(one.domain()));
-    List<String> notes =
-        repliesWithNumber
-            ? List.of(
-                "A reply contains a counter's number. If shards may repeat it, declare its column `per shard`.")
-            : List.of();
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        "The declaration is not proved, so the planner uses it only with spec.plan.assumeIndependentKeys.");
+    if (repliesWithNumber) {
+      notes.add(
+          "A reply contains a counter's number. If shards may repeat it, declare its column `per shard`.");
+    }
     return start.with(
         sharded, new Change("declare `sharded by " + key.name() + "`", differences, notes));
   }

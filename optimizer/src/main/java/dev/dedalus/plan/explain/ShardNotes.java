@@ -35,6 +35,10 @@ public final class ShardNotes {
     if (placement.program().sharding().isDeclared()) {
       notes.add("The program declares `sharded by`, but this plan has a single shard.");
       notes.add("The planner adds shards when the goals allow enough pods to gain from them.");
+      if (!ExpansionProof.isExpansion(placement.program())) {
+        notes.add(
+            "Outside the library, an unproved declaration also needs spec.plan.assumeIndependentKeys.");
+      }
     }
     return notes;
   }

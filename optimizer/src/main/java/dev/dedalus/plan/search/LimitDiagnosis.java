@@ -151,7 +151,7 @@ public final class LimitDiagnosis {
       needs.add(next.routers() + " routers (access.routers.max is " + goals.routersMax() + ")");
     }
     if (next.shards() > goals.shards().max()) {
-      needs.add(next.shards() + " shards (maxShards allows " + goals.shards().max() + ")");
+      needs.add(next.shards() + " shards (at most " + goals.shards().max() + " may be used)");
     }
     return needs.isEmpty()
         ? Optional.empty()

@@ -62,7 +62,7 @@ class LimitDiagnosisTest {
   @Test
   void theNamedNumberOfShardsGivesAFasterPlan() {
     Plan plan = planned(STORE, Aims.pods(24).withShards(new ShardBounds(1, 2)));
-    int shards = number(plan, "needs (\\d+) shards \\(maxShards allows 2\\)");
+    int shards = number(plan, "needs (\\d+) shards \\(at most 2 may be used\\)");
     assertFaster(planned(STORE, Aims.pods(24).withShards(new ShardBounds(1, shards))), plan);
   }
 
