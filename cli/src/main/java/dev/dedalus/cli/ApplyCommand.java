@@ -99,7 +99,8 @@ final class ApplyCommand implements Callable<Integer> {
     if (!reach.moves() || reach.plan().isEmpty()) {
       throw CommandException.input(
           name
-              + " cannot migrate, because it has no data directory; run it with WALs and without --temporary, or with --data FOLDER");
+              + " cannot migrate, because it has no data directory; run it with WALs"
+              + " and without --temporary, or with --data FOLDER");
     }
     if (!prepared.get().budget().equals(RequestBudget.STANDARD)) {
       terminal.errors().println("note: a change of spec.requestBudget needs a new 'dedalus run'");

@@ -65,7 +65,8 @@ import picocli.CommandLine.Option;
       "",
       "Data: The WALs survive a power failure. The default directory depends on the file's path, so"
           + " use --data for a file that may move. durability.mode Ephemeral gets no directory, but"
-          + " has no effect with --data or with stored data. Only you can access the directories and the plan file that the command"
+          + " has no effect with --data or with stored data. Only you can access the directories"
+          + " and the plan file that the command"
           + " creates, but an existing directory keeps its permissions. If the goals or the program"
           + " have changed, the command migrates the data. If that would lose rows, it names the"
           + " relations, and --discard allows the loss. Data of an earlier version migrates to the"
