@@ -18,12 +18,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  * operator adopts them only if it plans the same nodes for the same spec. The specs are that
  * release's samples, and commit c7210f8 computed the hashes, which must never be updated.
  *
- * <p>The sample of {@code twopc} allowed 10 pods, of which release 2 used 8. Later planners use
- * more of them, so its owner must set {@code maxPods} to the number of pods that the protocol had.
+ * <p>Release 2 partitioned {@code twopc} by client, which now needs {@code workload.clients}.
  */
 class UnrecordedVolumesTest {
   @ParameterizedTest
-  @Tag("slow-rewrites")
+  @Tag("tier-2")
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -38,7 +37,7 @@ class UnrecordedVolumesTest {
             {name: append, share: 0.5, payloadBytes: 64}, {name: read, share: 0.5}
           quorum-write | 8 | 1850ddb30e4c3e1badf57a0387988355 | \
             {name: put, share: 0.5, payloadBytes: 16}, {name: get, share: 0.5, payloadBytes: 16}
-          twopc | 8 | c354d530356eac4f4c642b2358d99acb | \
+          twopc | 10 | c354d530356eac4f4c642b2358d99acb | \
             {name: deposit, share: 0.4, payloadBytes: 8}, {name: transfer, share: 0.4, payloadBytes: 8}, \
             {name: balance, share: 0.2, payloadBytes: 8}
           """)
@@ -46,10 +45,12 @@ class UnrecordedVolumesTest {
       String program, int pods, String nodesHash, String requests) {
     ReadResult reading =
         read(
-            "program: {library: %s}, goals: {maxPods: %d}, workload: {requests: [%s]}"
-                .formatted(program, pods, requests));
+            "program: {library: %s}, goals: {maxPods: %d}, workload: {%srequests: [%s]}"
+                .formatted(
+                    program, pods, program.equals("twopc") ? "clients: 32, " : "", requests));
     Plan plan =
-        PlanningOutcome.search(reading, reading.inputs().orElseThrow(), CancellationToken.NONE)
+        PlanningOutcome.search(
+                reading, reading.forStoredData().inputs().orElseThrow(), CancellationToken.NONE)
             .plan()
             .orElseThrow();
     assertEquals(nodesHash, plan.nodesHash());

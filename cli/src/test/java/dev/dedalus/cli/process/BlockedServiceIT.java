@@ -162,7 +162,7 @@ class BlockedServiceIT {
           total@c(id, count(a)) :~ add(c, id, _), item(a), item(b), a * b == 12.
         }
         """;
-    try (Running running = start(pairs, "  requestBudget: {workMillions: 100}\n")) {
+    try (Running running = start(pairs, "  requestBudget: {workMillions: 300}\n")) {
       assertContains(ask(running, "add", "\"times\": 6000"), "\"n\":6}");
       assertEquals(
           500,

@@ -50,7 +50,7 @@ final class Refusals {
     return conflict(
         ("the PersistentVolumeClaims %s hold data of an earlier protocol with this name, and no"
                 + " record says which plan wrote them. To use the data, apply the spec that the"
-                + " protocol last had, with goals.maxPods equal to the number of pods that it used,"
+                + " protocol last had, with workload.clients if its plan was partitioned by client,"
                 + " and set the annotation %s to the prefix data-ID of the current"
                 + " claims. To start empty, delete the claims")
             .formatted(Claim.names(claims), Adoption.ANNOTATION));
