@@ -46,28 +46,28 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <antlr.version>4.13.2</antlr.version>
-    <archunit.version>1.5.0</archunit.version>
-    <awssdk.version>2.59.7</awssdk.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
-    <nimbus.version>10.5</nimbus.version>
-    <errorprone.version>2.52.0</errorprone.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awssdk.version>2.61.10</awssdk.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <nimbus.version>10.11.1</nimbus.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <!-- These three change together: the Operator SDK is built for one release of Quarkus, which selects Fabric8. -->
     <fabric8.version>7.5.2</fabric8.version>
-    <nullaway.version>0.14.3</nullaway.version>
     <quarkus.version>3.33.2</quarkus.version>
     <quarkus-operator-sdk.version>7.7.3</quarkus-operator-sdk.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <googleJavaFormat.version>2.0.0</googleJavaFormat.version>
-    <hash4j.version>0.31.0</hash4j.version>
-    <java-diff-utils.version>4.16</java-diff-utils.version>
-    <jackson.version>2.22.4</jackson.version>
+    <hash4j.version>0.32.0</hash4j.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
+    <jackson.version>2.23.1</jackson.version>
     <jmh.version>1.37</jmh.version>
-    <jackson-jsonSchema.version>2.21.2</jackson-jsonSchema.version>
     <junit.version>6.1.3</junit.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <netty.version>4.2.20.Final</netty.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
-    <testcontainers.version>2.0.3</testcontainers.version>
+    <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
   <dependencyManagement>
@@ -210,11 +210,6 @@
         <version>${fabric8.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.module</groupId>
-        <artifactId>jackson-module-jsonSchema</artifactId>
-        <version>${jackson-jsonSchema.version}</version>
-      </dependency>
-      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
@@ -318,12 +313,12 @@
         <plugin>
           <groupId>com.google.cloud.tools</groupId>
           <artifactId>jib-maven-plugin</artifactId>
-          <version>3.5.2</version>
+          <version>3.5.4</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- These tests wait for processes, which need the cores more than Java's slower compiler does. -->
             <!-- The slow group "storage" runs replicas of a million rows in one JVM, with 2 GB of live data. -->
@@ -350,7 +345,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>versions</id>
@@ -364,7 +359,7 @@
                   <message>A JDK 25 or later is needed (for example Temurin 25); ./build finds one by JAVA_HOME.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.9,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
               </rules>
             </configuration>
@@ -374,7 +369,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
         <configuration>
           <fork>false</fork>
           <parameters>true</parameters>
@@ -383,7 +378,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>-XX:+UseSerialGC ${test.jvm}</argLine>
           <groups>${test.tags}</groups>
@@ -410,7 +405,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>

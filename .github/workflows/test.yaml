@@ -36,6 +36,10 @@ jobs:
         with: {fetch-depth: 0}
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: "25", cache: maven}
+      - uses: actions/setup-go@v6
+        with: {go-version: "1.27"}
+      - uses: actions/setup-python@v6
+        with: {python-version: "3.15"}
       # Without root, the tests start K3s with Testcontainers, but only if its image is present.
       - run: docker pull rancher/k3s:v1.34.1-k3s1
       - run: ./build ${{ matrix.tests }}

@@ -1,3 +1,3 @@
 module dedalus.dev/client
 
-go 1.21
+go 1.27

@@ -3,9 +3,7 @@
 // they are replaced by their published versions here (v1.X.Y is v0.X.Y there).
 module dedalus.dev/testcluster
 
-go 1.24.0
-
-godebug default=go1.24
+go 1.27
 
 tool helm.sh/helm/v3/cmd/helm
 

@@ -31,8 +31,8 @@ type operation struct {
 
 // The state is what a get would be answered.
 var register = porcupine.Model{
-	Init: func() interface{} { return "absent" },
-	Step: func(state, input, output interface{}) (bool, interface{}) {
+	Init: func() any { return "absent" },
+	Step: func(state, input, output any) (bool, any) {
 		asked := input.(operation)
 		if asked.Operation == "put" {
 			return output == "stored", "found " + asked.Value
@@ -49,8 +49,8 @@ type entry struct {
 }
 
 var versioned = porcupine.Model{
-	Init: func() interface{} { return entry{} },
-	Step: func(state, input, _ interface{}) (bool, interface{}) {
+	Init: func() any { return entry{} },
+	Step: func(state, input, _ any) (bool, any) {
 		now, asked := state.(entry), input.(operation)
 		switch {
 		case asked.Operation == "get" && now.version == 0:

@@ -11,11 +11,6 @@
   <artifactId>dedalus-values</artifactId>
   <description>Values, rows and their types: what programs, nodes and clients all speak of.</description>
 
-  <properties>
-    <!-- Applications use this module, so it runs on an older Java than the rest. -->
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <!-- Annotations, which nothing needs that runs. -->

@@ -33,7 +33,7 @@ func main() {
 		log.Fatal(err)
 	}
 	var stored atomic.Int64
-	for caller := 0; caller < callers; caller++ {
+	for caller := range callers {
 		go func(n int) {
 			for ; ; n += callers {
 				fields := put{Bucket: "b", Key: fmt.Sprintf("key-%012d", n%keys), Value: fmt.Sprintf("%016d", n)}

@@ -117,7 +117,7 @@ public final class DirectRouter implements AutoCloseable {
       RowCodec codec =
           new RowCodec(
               program.global(relation).columns().stream().map(Relation.Column::type).toList(),
-              catalogue.instanceCounts());
+              catalogue.instances());
       return new NodeLinks.Link() {
         @Override
         public void send(RowBytes row) {

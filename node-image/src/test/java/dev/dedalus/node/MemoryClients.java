@@ -89,7 +89,7 @@ final class MemoryClients {
         (shard, row) ->
             keyed ? boxes(routing.route(first.relation(), entry, row(row))) : byShard.get(shard);
     var types = form.fields().stream().map(field -> field.type()).toList();
-    RowCodec codec = new RowCodec(types, catalogue.instanceCounts());
+    RowCodec codec = new RowCodec(types, catalogue.instances());
     RandomFields values = new RandomFields(new SplittableRandom(1), PAYLOAD_BYTES, 1L << 20);
     for (int i = 0; i < FORMS; i++) {
       ByteBuf row = Unpooled.buffer();

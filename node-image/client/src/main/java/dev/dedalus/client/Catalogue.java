@@ -5,32 +5,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.SequencedMap;
 
 /**
  * The requests and replies of a running protocol. Frames identify them by their positions in these
  * lists.
- *
- * <p>{@code src/main/java21} has the version of this class for later releases of Java.
  *
  * @param requests the requests, in program order
  * @param replies the reply relations, sorted by name
  * @param instances the number of logical nodes of each component, in program order
  */
 public record Catalogue(
-    List<RequestForm> requests, List<ReplyForm> replies, Map<String, Integer> instances) {
+    List<RequestForm> requests, List<ReplyForm> replies, SequencedMap<String, Integer> instances) {
   public Catalogue {
-    instances = Collections.unmodifiableMap(new LinkedHashMap<>(instances));
+    instances = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(instances));
     requests = List.copyOf(requests);
     replies = List.copyOf(replies);
   }
 
-  /**
-   * Returns {@link #instances} with the same signature on every release of Java. Other modules use
-   * this method, because they can be compiled against one version of this class and run with the
-   * other.
-   */
-  public Map<String, Integer> instanceCounts() {
-    return instances;
+  /** Creates a catalogue with the instances in the iteration order of any map. */
+  public Catalogue(
+      List<RequestForm> requests, List<ReplyForm> replies, Map<String, Integer> instances) {
+    this(requests, replies, new LinkedHashMap<>(instances));
   }
 
   /** Returns the number of a request, or -1 if the name is unknown. */

@@ -166,7 +166,7 @@ public final class CatalogueJson {
   }
 
   private static RowCodec codec(Type type, Catalogue catalogue) {
-    return new RowCodec(List.of(type), catalogue.instanceCounts());
+    return new RowCodec(List.of(type), catalogue.instances());
   }
 
   static Map<String, FieldDetails> details(String json) throws MalformedFrameException {

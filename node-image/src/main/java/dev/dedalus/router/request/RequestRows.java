@@ -32,7 +32,7 @@ public final class RequestRows {
   RequestRows(Relation relation, Catalogue catalogue) {
     List<Relation.Column> columns = relation.columns();
     types = columns.stream().map(Relation.Column::type).toList();
-    whole = new RowCodec(types, catalogue.instanceCounts());
+    whole = new RowCodec(types, catalogue.instances());
     fields =
         new RowCodec(
             columns.stream()
@@ -40,7 +40,7 @@ public final class RequestRows {
                 .filter(column -> !ProgramCatalogue.filledByRouter(column))
                 .map(Relation.Column::type)
                 .toList(),
-            catalogue.instanceCounts());
+            catalogue.instances());
     int[] found = new int[columns.size()];
     int count = 0;
     for (Relation.Column column : columns.subList(1, columns.size())) {

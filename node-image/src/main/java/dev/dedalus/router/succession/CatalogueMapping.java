@@ -35,8 +35,7 @@ final class CatalogueMapping {
                 .types()
                 .equals(theirs.details().getOrDefault(name, FieldDetails.NONE).types());
     this.sameNodes =
-        List.copyOf(own.instanceCounts().entrySet())
-            .equals(List.copyOf(next.instanceCounts().entrySet()));
+        List.copyOf(own.instances().entrySet()).equals(List.copyOf(next.instances().entrySet()));
     this.replies = next.replies().stream().mapToInt(this::mapReply).toArray();
     this.requests = own.requests().stream().mapToInt(this::mapRequest).toArray();
   }
