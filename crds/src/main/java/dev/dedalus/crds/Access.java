@@ -33,7 +33,7 @@ public record Access(
                 + " An empty list denies every caller. If omitted, routers do not authenticate"
                 + " callers. Adding or removing the field restarts the routers, and a change of its"
                 + " entries does not.")
-        @Size(max = 64)
+        @Size(max = RULES_MAX)
         @Nullable List<AccessRule> rules,
     @JsonPropertyDescription(
             "The audience that ServiceAccount tokens must have. The default is"
@@ -66,6 +66,9 @@ public record Access(
     return rules == null
         && (from == null || from.stream().anyMatch(ClientSource::selectsEverything));
   }
+
+  /** The maximum number of access rules. */
+  public static final int RULES_MAX = 64;
 
   /** The most routers of a protocol. */
   public static final int ROUTERS_MAX = 100;

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /**
  * Chooses the spec from which the active plan's objects are built. A spec takes effect as a whole:
  * while the plan that it asks for has failed, is refused or awaits approval, the settings of the
- * last accepted spec stay in force. An annotation of the plan stores them.
+ * last accepted spec stay in force, except for {@link CurrentAccess}. An annotation of the plan
+ * stores them.
  *
  * <p>The active plan is still applied, so its objects are repaired, it wakes from a hibernation,
  * and it can get another image. A plan that waits only because of the autoscaler or a new library
@@ -68,7 +69,9 @@ record SettingsInForce(
       return new SettingsInForce(selected, usable.get(), false, Optional.of(current));
     }
 
-    Optional<ObjectNode> earlier = parse(recorded.get());
+    List<String> requests = ((Validated.Valid) validated).program().requests();
+    Optional<ObjectNode> earlier =
+        parse(recorded.get()).map(settings -> CurrentAccess.applyTo(settings, current, requests));
     Optional<ProtocolSpec> spec = earlier.flatMap(settings -> specWith(settings, protocol));
     if (spec.isEmpty()) {
       ReconcileAction hold = new ReconcileAction.Hold(apply.verdict(), apply.plan());
@@ -140,7 +143,12 @@ record SettingsInForce(
   }
 
   /** Names the changes that wait although they would need no other plan. */
-  private static String note(ObjectNode earlier, ObjectNode current) {
+  private static String note(ObjectNode inForce, ObjectNode current) {
+    ObjectNode earlier = inForce.deepCopy();
+    if (earlier.at("/access/rules").isArray() && current.at("/access/rules").isArray()) {
+      // The new rules apply already, beside those for the requests of the running program.
+      earlier.withObjectProperty("access").set("rules", current.at("/access/rules"));
+    }
     TreeSet<String> changed = new TreeSet<>();
     Stream.concat(earlier.propertyStream(), current.propertyStream())
         .map(field -> field.getKey())

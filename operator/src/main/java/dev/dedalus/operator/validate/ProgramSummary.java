@@ -12,6 +12,7 @@ import dev.dedalus.plan.ProgramText;
 import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.Request;
 import dev.dedalus.syntax.Finding;
 import dev.dedalus.value.Type;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.function.Predicate;
  * The facts that a reconcile needs about a checked program, which stays in the planner process.
  *
  * @param hash as a plan of the program records it
+ * @param requests the names of the requests
  * @param workload the share of each request
  * @param sharded whether the program declares {@code sharded by}
  * @param hasUnacceptedKeys whether the planner adds no shards, because that clause is not proved
@@ -35,6 +37,7 @@ import java.util.function.Predicate;
 public record ProgramSummary(
     String hash,
     Map<String, JsonNode> parameters,
+    List<String> requests,
     Map<String, Double> workload,
     boolean sharded,
     boolean hasUnacceptedKeys,
@@ -52,6 +55,7 @@ public record ProgramSummary(
     return new ProgramSummary(
         PlanHash.ofProgram(ProgramText.of(program), program),
         parameters,
+        program.requests().stream().map(Request::relation).toList(),
         workload,
         sharded,
         reading.manifest().filter(one -> ShardingClaim.isUnaccepted(one, program)).isPresent(),

@@ -80,6 +80,7 @@ record Release(String image, ProgramChecks checks, PlanSearch search, int concur
             new ProgramSummary(
                 program.hash(),
                 program.parameters(),
+                program.requests(),
                 program.workload(),
                 program.sharded(),
                 program.hasUnacceptedKeys(),

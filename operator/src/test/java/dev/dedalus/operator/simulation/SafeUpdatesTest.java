@@ -13,6 +13,7 @@ import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,6 +43,21 @@ class SafeUpdatesTest {
     cluster.restartOperator(0);
     cluster.edit("hibernated: false");
     cluster.await(cluster::serves);
+    assertEquals(templates, templates(cluster));
+  }
+
+  @Test
+  void theSourcesOfARefusedSpecApplyAtOnce() {
+    SimulatedCluster cluster = new SimulatedCluster("access: {from: [{podSelector: {}}]}");
+    List<Object> templates = templates(cluster);
+    cluster.edit(REFUSED);
+    cluster.edit("access: {from: [{podSelector: {matchLabels: {app: checkout}}}]}");
+
+    String message = cluster.awaitReason(ConditionType.Stalled, Reason.GoalUnreachable);
+    cluster.runAMinute();
+
+    assertTrue(cluster.store.list(NetworkPolicy.class).toString().contains("app=checkout"));
+    assertFalse(message.contains("spec.access"), message);
     assertEquals(templates, templates(cluster));
   }
 

@@ -1,0 +1,63 @@
+package dev.dedalus.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.admin.access.AccessFile;
+import dev.dedalus.crds.Access;
+import java.util.List;
+
+/**
+ * Applies the sources and the access rules of a spec whose plan waits, so that a revocation never
+ * waits with it. Neither change restarts a pod. Adding or removing {@code rules} as a whole does,
+ * and so it waits.
+ */
+final class CurrentAccess {
+  private static final List<String> CALLERS = List.of("serviceAccounts", "certificateNames");
+
+  private CurrentAccess() {}
+
+  /**
+   * Returns a copy of the earlier settings with the access of the current spec.
+   *
+   * @param requests the requests of the program that waits
+   */
+  static ObjectNode applyTo(ObjectNode earlier, ObjectNode current, List<String> requests) {
+    ObjectNode settings = earlier.deepCopy();
+    if (current.at("/access/from") instanceof ArrayNode sources) {
+      settings.withObjectProperty("access").set("from", sources);
+    }
+    if (earlier.at("/access/rules") instanceof ArrayNode before
+        && current.at("/access/rules") instanceof ArrayNode wanted) {
+      ArrayNode rules = wanted.deepCopy();
+      before
+          .valueStream()
+          .map(rule -> forRemovedRequests(rule, wanted, requests))
+          .filter(rule -> !rule.path("requests").isEmpty())
+          .filter(rule -> CALLERS.stream().anyMatch(kind -> !rule.path(kind).isEmpty()))
+          .limit(Math.max(0, Access.RULES_MAX - wanted.size()))
+          .forEach(rules::add);
+      settings.withObjectProperty("access").set("rules", rules);
+    }
+    return settings;
+  }
+
+  /**
+   * The new rules cannot name a request that only the running program has. A caller keeps such a
+   * request for as long as the new rules list that caller.
+   */
+  private static ObjectNode forRemovedRequests(
+      JsonNode rule, ArrayNode wanted, List<String> requests) {
+    ObjectNode kept = wanted.objectNode();
+    for (String kind : CALLERS) {
+      List<JsonNode> listed =
+          wanted.valueStream().flatMap(other -> other.path(kind).valueStream()).toList();
+      rule.path(kind).valueStream().filter(listed::contains).forEach(kept.putArray(kind)::add);
+    }
+    rule.path("requests")
+        .valueStream()
+        .filter(name -> !name.asText().equals(AccessFile.ALL) && !requests.contains(name.asText()))
+        .forEach(kept.putArray("requests")::add);
+    return kept;
+  }
+}
