@@ -1,6 +1,5 @@
 package dev.dedalus.node;
 
-import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.cutover.Fence;
 import dev.dedalus.cutover.NodeCommands;
 import dev.dedalus.evaluate.StepException;
@@ -416,7 +415,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
 
   private void recover(RuntimeException reason) {
     int shard = stepLoop().failedShard();
-    progress.failed(shard, Causes.describe(reason));
+    progress.failed(shard, reason);
     failures.restart(shard, reason);
     if (running) {
       failures.backOff(shard, stepLoop(), clock.nanos());

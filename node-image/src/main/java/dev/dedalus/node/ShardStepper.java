@@ -301,7 +301,7 @@ final class ShardStepper implements ShardState {
     counters.stepNanos.add(after - before);
     counters.steps.increment();
     if (!stepped.counts().abandoned().isEmpty()) {
-      abandonment = Optional.of(stepped.counts().abandoned().getLast().detail());
+      abandonment = Optional.of(stepped.counts().abandoned().getLast().withoutData());
     }
     stepped.counts().abandoned().forEach(counters.abandoned::report);
     counters.ticks.add(stepped.counts().ticks());

@@ -1,7 +1,9 @@
 package dev.dedalus.progress;
 
+import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageRecords;
+import dev.dedalus.evaluate.StepException;
 import dev.dedalus.health.Log;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -60,8 +62,15 @@ public final class ProgressMonitor {
     return stuck.or(() -> blocked).orElse(ProgressStatus.RUNNING);
   }
 
-  /** Records the error of a failed step. */
-  public void failed(int shard, String error) {
+  /**
+   * Records a failed step. The health port has no authentication, so it shows only an exceeded
+   * limit. The text of any other exception can quote stored values.
+   */
+  public void failed(int shard, RuntimeException failure) {
+    String error =
+        failure instanceof StepException exceeded
+            ? Causes.describe(exceeded)
+            : "a step failed; the node's log has the error";
     Optional.ofNullable(shards.get(shard)).ifPresent(progress -> progress.failed(error));
   }
 

@@ -138,6 +138,7 @@ class ContainmentTest {
       Abandonment logged = node.compiled().budget().abandoned().getFirst();
       assertEquals("ask", logged.request());
       assertTrue(logged.detail().contains("called. Rule: `packed(pack(n))"), logged::detail);
+      assertEquals("a function failed; the node's log has the error", logged.withoutData());
       assertEquals(List.of("answer(2, \"none\")"), node.ask("ask", 2, 0));
     }
   }

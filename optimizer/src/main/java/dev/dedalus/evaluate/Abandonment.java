@@ -18,6 +18,8 @@ import java.util.Locale;
 public record Abandonment(
     String request, long percent, Cause cause, String rule, String summary, String detail) {
 
+  private static final String FUNCTION_FAILED = "a function failed";
+
   /** What could let another attempt succeed. */
   public enum Cause {
     /** A larger budget. */
@@ -40,7 +42,7 @@ public record Abandonment(
     String detail = message + errors.quote(rule);
     String id = errors.id(rule);
     if (!(failure instanceof StepException exceeded)) {
-      return new Abandonment(request, percent, Cause.ERROR, id, "a function failed", detail);
+      return new Abandonment(request, percent, Cause.ERROR, id, FUNCTION_FAILED, detail);
     }
     return switch (exceeded.limit()) {
       case BUDGET -> new Abandonment(request, percent, Cause.BUDGET, id, message, detail);
@@ -51,6 +53,13 @@ public record Abandonment(
         yield new Abandonment(request, percent, Cause.ERROR, id, summary, message);
       }
     };
+  }
+
+  /**
+   * Returns the error without the text of a function's exception, which can quote its arguments.
+   */
+  public String withoutData() {
+    return summary.equals(FUNCTION_FAILED) ? summary + "; the node's log has the error" : detail;
   }
 
   /** Returns the row of {@code self::abandoned}. */

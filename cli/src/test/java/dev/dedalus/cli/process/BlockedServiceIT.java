@@ -1,6 +1,7 @@
 package dev.dedalus.cli.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -185,6 +186,7 @@ class BlockedServiceIT {
             .lossId()
             .orElseThrow();
     assertContains(status(), stuck + " is stuck", "is blocked at log entry", "half", lossId);
+    assertFalse(status().contains("too heavy"), "the health port shows an exception's text");
     servers(running).wipe(List.of(stuck));
     running
         .command()
