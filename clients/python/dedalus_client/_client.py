@@ -5,8 +5,9 @@ import time
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import Future
+from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 from urllib.parse import urlsplit
 
 from ._call import Call, Reply
@@ -35,7 +36,8 @@ class Client:
     Args:
         url: Such as http://store.shop.svc:8080. The first call connects.
         timeout: The seconds after which a call is no longer retried, at most 240.
-        tls: The trusted authorities and the client's certificate for an https URL.
+        tls: The trusted authorities and the client's certificate for an https URL, or a
+            function that returns them for each connection.
         token: Returns the bearer token for each batch.
         repeatable: Requests that are safe to retry with the same session and id.
             The requests of a service need no entry.
@@ -46,7 +48,7 @@ class Client:
         url: str,
         *,
         timeout: float = 30,
-        tls: ssl.SSLContext | None = None,
+        tls: ssl.SSLContext | Callable[[], ssl.SSLContext] | None = None,
         token: Callable[[], str] | None = None,
         repeatable: Iterable[str] = (),
     ) -> None:
@@ -74,6 +76,29 @@ class Client:
         # The start of each batch in flight, oldest first. Waiting calls do not count.
         self._starts: dict[Session, float] = {}
         threading.Thread(target=self._dispatch, name="dedalus-client", daemon=True).start()
+
+    @classmethod
+    def from_binding(
+        cls,
+        directory: str | os.PathLike[str],
+        *,
+        timeout: float = 30,
+        repeatable: Iterable[str] = (),
+    ) -> Self:
+        """Create a client for the protocol whose binding is in a directory.
+
+        It reads the token again for each batch, and the CAs for each connection.
+        """
+        url = Path(directory, "uri").read_text().strip()
+        token, authorities = Path(directory, "token"), Path(directory, "ca.crt")
+        has_authorities = url.startswith("https:") and authorities.exists()
+        return cls(
+            url,
+            timeout=timeout,
+            tls=partial(ssl.create_default_context, cafile=authorities) if has_authorities else None,
+            token=token_file(token) if token.exists() else None,
+            repeatable=repeatable,
+        )
 
     def call(
         self, request: str, fields: Mapping[str, Any] | None = None, *, wait: float = 0
@@ -121,7 +146,7 @@ class Client:
                 session.connection.close()
             self._changed.notify_all()
 
-    def __enter__(self) -> "Client":
+    def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:

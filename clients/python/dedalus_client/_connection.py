@@ -19,13 +19,14 @@ class Connection:
     """An HTTP connection that knows whether a failed call has left this process."""
 
     def __init__(
-        self, url: SplitResult, tls: ssl.SSLContext | None, token: Callable[[], str] | None
+        self,
+        url: SplitResult,
+        tls: ssl.SSLContext | Callable[[], ssl.SSLContext] | None,
+        token: Callable[[], str] | None,
     ) -> None:
-        self._http = (
-            HTTPSConnection(url.netloc, timeout=_CONNECT_SECONDS, context=tls)
-            if tls
-            else HTTPConnection(url.netloc, timeout=_CONNECT_SECONDS)
-        )
+        self._address = url.netloc
+        self._tls = tls
+        self._http = HTTPConnection(url.netloc, timeout=_CONNECT_SECONDS)
         self._prefix = url.path.rstrip("/")
         self._token = token
         self._socket: socket.socket | None = None
@@ -61,6 +62,11 @@ class Connection:
         try:
             if self._http.sock is None or _is_closed(self._http.sock):
                 self.close()
+                if self._tls:
+                    context = self._tls() if callable(self._tls) else self._tls
+                    self._http = HTTPSConnection(
+                        self._address, timeout=_CONNECT_SECONDS, context=context
+                    )
                 self._http.connect()
                 self._socket = self._http.sock
                 self._http.sock.settimeout(_SILENCE_SECONDS)

@@ -142,7 +142,8 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "URL",
       description =
           "Load the running protocol behind this router's URL, instead of starting one."
-              + " The requests are real, and change its data.")
+              + " The requests are real, and change its data. For a local run, add --token-file with"
+              + " the token of its binding.")
   private Optional<String> url = Optional.empty();
 
   @Mixin private BindOption bind = new BindOption();

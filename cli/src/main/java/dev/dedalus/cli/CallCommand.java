@@ -1,5 +1,6 @@
 package dev.dedalus.cli;
 
+import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.cli.bulk.BulkOptions;
 import dev.dedalus.cli.bulk.Destination;
 import dev.dedalus.cli.running.ReplyText;
@@ -10,6 +11,7 @@ import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.client.Binding;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.FieldDetails;
@@ -18,7 +20,11 @@ import dev.dedalus.client.RequestException;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.value.Value;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -66,7 +72,8 @@ final class CallCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "NAME",
       description =
-          "Name of the local protocol, as printed by 'dedalus run', or the URL of a router's client port.")
+          "Name of the local protocol, as printed by 'dedalus run', the path of a binding directory, with a"
+              + " slash, or the URL of a router's client port.")
   private String name = "";
 
   @Parameters(
@@ -166,18 +173,44 @@ final class CallCommand implements Callable<Integer> {
   }
 
   private Destination destination() throws CommandException {
-    if (!name.contains("://")) {
-      Destination.Lookup router =
-          () -> {
-            RunningProtocol.Reach reach = running.require(name, terminal).reach();
-            return new InetSocketAddress(reach.clientHost(), reach.clientPorts().getFirst());
-          };
+    if (name.contains("://")) {
+      RouterUrl url = RouterUrl.parse(name);
       return new Destination(
-          name, router, credentials.security(router.find().getAddress()), credentials.caller());
+          name,
+          url::address,
+          credentials.security(url.host(), url.isSecure()),
+          credentials.caller());
     }
-    RouterUrl url = RouterUrl.parse(name);
+    if (name.contains("/")) {
+      Binding binding = read(Path.of(name));
+      return new Destination(
+          name,
+          binding::address,
+          credentials.security(Path.of(name), binding),
+          credentials.caller());
+    }
+    Destination.Lookup router =
+        () -> {
+          RunningProtocol.Reach reach = running.require(name, terminal).reach();
+          return new InetSocketAddress(reach.clientHost(), reach.clientPorts().getFirst());
+        };
+    InetAddress address = router.find().getAddress();
+    Path directory = running.binding(name);
     return new Destination(
-        name, url::address, credentials.security(url.host(), url.isSecure()), credentials.caller());
+        name,
+        router,
+        Files.exists(directory)
+            ? credentials.security(directory, read(directory))
+            : credentials.security(address),
+        credentials.caller());
+  }
+
+  private static Binding read(Path directory) throws CommandException {
+    try {
+      return Binding.read(directory);
+    } catch (IOException invalid) {
+      throw CommandException.input(Causes.describe(invalid));
+    }
   }
 
   private void send(DedalusClient client) throws CommandException {

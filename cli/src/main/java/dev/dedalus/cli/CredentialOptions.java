@@ -4,14 +4,17 @@ import com.nimbusds.jwt.SignedJWT;
 import dev.dedalus.cli.input.TextFile;
 import dev.dedalus.cli.running.RouterAccess;
 import dev.dedalus.cli.terminal.CommandException;
+import dev.dedalus.client.Binding;
 import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.router.access.ClientPortFiles;
 import dev.dedalus.value.Sha256;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** The options for TLS and credentials of the commands that send requests. */
@@ -42,7 +45,7 @@ final class CredentialOptions {
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = "Authenticate with the ServiceAccount token in this file.")
+      description = "Authenticate with the token in this file.")
   private Optional<Path> token = Optional.empty();
 
   /** Rejects options that cannot work with routers that have these files. */
@@ -67,6 +70,23 @@ final class CredentialOptions {
 
   /** The same for the host of a URL, whose scheme may require TLS. */
   ClientSecurity security(String host, boolean requiresTls) throws CommandException {
+    return security(host, requiresTls, authorities, token);
+  }
+
+  /** The same for the routers of a binding, whose files replace the options that are not given. */
+  ClientSecurity security(Path directory, Binding binding) throws CommandException {
+    Function<String, Optional<Path>> file =
+        name -> Optional.of(directory.resolve(name)).filter(Files::exists);
+    return security(
+        binding.uri().getHost(),
+        binding.uri().getScheme().equals("https"),
+        authorities.or(() -> file.apply(Binding.CA_FILE)),
+        token.or(() -> file.apply(Binding.TOKEN_FILE).filter(_ -> certificate.isEmpty())));
+  }
+
+  private ClientSecurity security(
+      String host, boolean requiresTls, Optional<Path> authorities, Optional<Path> token)
+      throws CommandException {
     if (certificate.isPresent() != key.isPresent()) {
       throw CommandException.usage("--cert and --key must be given together");
     }

@@ -5,15 +5,18 @@ import dev.dedalus.admin.watch.StatusPageServer;
 import dev.dedalus.cli.dev.DevPage;
 import dev.dedalus.cli.dev.DevSession;
 import dev.dedalus.cli.input.TextFile;
+import dev.dedalus.cli.running.LocalCredentials;
 import dev.dedalus.cli.running.RunningProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.process.ExitStatus;
+import dev.dedalus.router.access.ClientPortFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,7 +44,8 @@ import picocli.CommandLine.Parameters;
       "  dedalus dev crds/samples/users.yaml",
       "",
       "The command prints the URLs of the client API and of a page that shows the requests"
-          + " and the tables. Both listen on loopback. See docs/write/development.md."
+          + " and the tables. Both listen on loopback, and need a secret that only you can read."
+          + " See docs/write/development.md."
     })
 final class DevCommand implements Callable<Integer> {
   private static final Duration POLL_PERIOD = Duration.ofMillis(50);
@@ -70,6 +75,8 @@ final class DevCommand implements Callable<Integer> {
       description = "Port of the page (default: a free port).")
   private Optional<Integer> pagePort = Optional.empty();
 
+  @Mixin private TokenOptions tokens = new TokenOptions();
+
   DevCommand(Terminal terminal, StopSignal signal, RunningProtocols running) {
     this.terminal = terminal;
     this.signal = signal;
@@ -82,13 +89,17 @@ final class DevCommand implements Callable<Integer> {
     requireFree("--ui", pagePort);
     var _ = TextFile.read(file);
     signal.attend();
-    try (DevSession session =
-        new DevSession(
-            file,
-            parameters,
-            SourceArguments.words(parameters) + SourceArguments.quoted(file.toString()),
-            port.orElse(0),
-            terminal)) {
+    try (LocalCredentials credentials =
+            LocalCredentials.create(
+                ClientPortFiles.NONE, tokens.token(ClientPortFiles.NONE), Optional.empty());
+        DevSession session =
+            new DevSession(
+                file,
+                parameters,
+                SourceArguments.words(parameters) + SourceArguments.quoted(file.toString()),
+                port.orElse(0),
+                credentials,
+                terminal)) {
       session.reload(false);
       watch(session, () -> session.name().isPresent());
       if (!signal.clearInterrupt()) {
@@ -112,16 +123,19 @@ final class DevCommand implements Callable<Integer> {
   private void serve(DevSession session, String name) throws CommandException {
     try (RunningProtocols.Claim claim = running.claim(name);
         StatusPageServer page = DevPage.serve(session, pagePort.orElse(0))) {
+      URI url = session.credentials().url(InetAddress.getLoopbackAddress(), session.port());
+      Path binding = claim.bind(session.credentials().binding(url));
       claim.publish(
           RunningProtocol.Reach.withoutNodes(List.of(session.port()), Optional.of(page.url())));
       terminal.print(
 """
 %s is running in this process. Its data is not durable, and is lost on exit.
 Page: %s
-Client API: http://127.0.0.1:%d (described at /openapi.json)
+Client API: %s (described at /openapi.json)
+Binding for clients: %s
 Press Ctrl-C to stop it. Each save reloads it.
 """
-              .formatted(name, page.url(), session.port()));
+              .formatted(name, page.url(), url, binding));
       watch(session, () -> false);
     } catch (IOException unbound) {
       throw CommandException.failed("cannot serve the page: " + Causes.describe(unbound));

@@ -1,9 +1,10 @@
 package dev.dedalus.cli;
 
-import dev.dedalus.cli.running.RouterAccess;
+import dev.dedalus.cli.running.LocalCredentials;
 import dev.dedalus.crds.Access;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.Tls;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,27 +16,29 @@ final class IgnoredSecurityFields {
    * Returns a line for each such field. On the loopback interface, {@code spec.access.from} gets
    * none, because no other host can connect.
    */
-  static List<String> warnings(ProtocolSpec spec, RouterAccess local) {
+  static List<String> warnings(ProtocolSpec spec, InetAddress address, LocalCredentials local) {
     List<String> lines = new ArrayList<>();
     Access access = spec.access();
-    if (access.from() != null && !local.address().isLoopbackAddress()) {
+    if (access.from() != null && !address.isLoopbackAddress()) {
       lines.add(warning("spec.access.from", "every host that reaches --bind can connect"));
     }
-    if (access.tls() != null) {
+    if (access.tls() != null && !local.hasOwnCertificate()) {
       lines.add(
           warning(
               "spec.access.tls",
               local.files().tls().isPresent()
                   ? "the routers use --tls-cert instead"
-                  : "clients use plaintext unless you pass --tls-cert and --tls-key"));
+                  : "clients use plaintext, as the options say"));
     }
     if (access.rules() != null) {
       lines.add(
           warning(
               "spec.access.rules",
-              local.files().access().isPresent()
-                  ? "the routers use --access instead"
-                  : "every caller may send every request unless you pass --access"));
+              local.token().isPresent()
+                  ? "the binding's token allows every request unless you pass --access"
+                  : local.files().access().isPresent()
+                      ? "the routers use --access instead"
+                      : "every caller may send every request"));
     }
     if (spec.tls() != null && spec.tls().peers() == Tls.Peers.Enabled) {
       lines.add(

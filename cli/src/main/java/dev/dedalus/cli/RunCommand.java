@@ -3,9 +3,11 @@ package dev.dedalus.cli;
 import dev.dedalus.cli.bench.BenchJson;
 import dev.dedalus.cli.bench.BenchOptions;
 import dev.dedalus.cli.bench.BenchReport;
+import dev.dedalus.cli.bench.BenchTarget;
 import dev.dedalus.cli.running.BackupSource;
 import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.running.LoadRun;
+import dev.dedalus.cli.running.LocalCredentials;
 import dev.dedalus.cli.running.LocalProtocol;
 import dev.dedalus.cli.running.MigratableProtocol;
 import dev.dedalus.cli.running.OldProcesses;
@@ -22,6 +24,8 @@ import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.router.access.ClientPortFiles;
 import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,9 +56,10 @@ import picocli.CommandLine.Option;
       "  dedalus run --ui crds/samples/voting-small.yaml",
       "  dedalus run --for 20s --load 300 crds/samples/voting-small.yaml",
       "",
-      "The command prints the plan, and then the URLs for requests. The options for the"
-          + " address, TLS and access rules stay in force after 'dedalus apply'. Read"
-          + " docs/operate/security.md before you use --bind. In a script, stop the command with"
+      "The command prints the plan, and then the URLs for requests. Clients need the token in"
+          + " the protocol's binding, a directory that only you can read, and TLS beyond loopback; see"
+          + " docs/operate/authentication.md. The address and the credentials stay in force after"
+          + " 'dedalus apply'. In a script, stop the command with"
           + " 'kill PID', because a script's background processes ignore Ctrl-C and 'kill -INT'.",
       "",
       "Restarts: If a process dies, the command prints its last output, and restarts it on"
@@ -74,7 +79,7 @@ import picocli.CommandLine.Option;
           + " plan runs, and a warning says what to do.",
       "",
       "Load: With --load, the first quarter of the time, at most 3 s, is warm-up. The option"
-          + " implies --temporary unless you give --data. It cannot be combined with TLS or access rules.",
+          + " implies --temporary unless you give --data. It cannot be combined with --tls-cert or --access.",
       "",
       "Dashboard: --ui shows the message rates of parts and channels, the load of each shard,"
           + " the predictions for the baseline and the plan, and the last hour's throughput,"
@@ -103,7 +108,13 @@ final class RunCommand implements Callable<Integer> {
   private Optional<Integer> port = Optional.empty();
 
   @Mixin private BindOption bind = new BindOption();
+  @Mixin private TokenOptions tokens = new TokenOptions();
   @Mixin private ClientPortOptions security = new ClientPortOptions();
+
+  @Option(
+      names = "--plaintext",
+      description = "Generate no certificate, so tokens and data cross the network unencrypted.")
+  private boolean plaintext;
 
   @Option(
       names = "--for",
@@ -172,13 +183,33 @@ final class RunCommand implements Callable<Integer> {
     ClientPortFiles files = security.files();
     if (load.isPresent() && !files.equals(ClientPortFiles.NONE)) {
       throw CommandException.usage(
-          "--load connects without TLS and credentials; use dedalus bench with --tls-cert or --access");
+          "--load has only the generated credentials; use dedalus bench with --tls-cert or --access");
     }
+    if (plaintext && files.tls().isPresent()) {
+      throw CommandException.usage("give either --plaintext or --tls-cert");
+    }
+    Optional<String> token = tokens.token(files);
     Optional<ProgramLoader.Prepared> prepared =
         restore.isPresent() ? loadAndRestore(restore.get()) : load();
-    return prepared.isEmpty()
-        ? ExitStatus.WRONG_INPUT
-        : run(prepared.get(), new RouterAccess(address, prepared.get().origins(), files));
+    if (prepared.isEmpty()) {
+      return ExitStatus.WRONG_INPUT;
+    }
+    boolean isClosed = token.isPresent() || files.access().isPresent();
+    boolean needsTls =
+        !address.isLoopbackAddress()
+            || prepared
+                .get()
+                .manifest()
+                .filter(one -> one.spec().access().tls() != null)
+                .isPresent();
+    Optional<InetAddress> encrypted =
+        Optional.of(address)
+            .filter(_ -> isClosed && needsTls && !plaintext && files.tls().isEmpty());
+    // Claims the name first, so that a second command leaves the data of the first one alone.
+    try (RunningProtocols.Claim claim = running.claim(prepared.get().inputs().name());
+        LocalCredentials credentials = LocalCredentials.create(files, token, encrypted)) {
+      return run(prepared.get(), address, credentials, prepareData(prepared.get()), claim);
+    }
   }
 
   private Optional<ProgramLoader.Prepared> load() throws CommandException {
@@ -217,13 +248,6 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
-  /** Claims the name first, so that a second command leaves the data of the first one alone. */
-  private int run(ProgramLoader.Prepared prepared, RouterAccess access) throws CommandException {
-    try (RunningProtocols.Claim claim = running.claim(prepared.inputs().name())) {
-      return run(prepared, access, prepareData(prepared), claim);
-    }
-  }
-
   private Optional<DataDirectory> prepareData(ProgramLoader.Prepared prepared)
       throws CommandException {
     data.resetIfRequested(source.file());
@@ -240,28 +264,43 @@ final class RunCommand implements Callable<Integer> {
 
   private int run(
       ProgramLoader.Prepared prepared,
-      RouterAccess access,
+      InetAddress address,
+      LocalCredentials credentials,
       Optional<DataDirectory> folder,
       RunningProtocols.Claim claim)
       throws CommandException {
     String name = prepared.inputs().name();
+    RouterAccess access = new RouterAccess(address, prepared.origins(), credentials.files());
     signal.attend();
     if (output == OutputFormat.text) {
       terminal.print(PlanTable.of(name, prepared.plan()) + "\n");
     }
     prepared.manifest().stream()
-        .flatMap(manifest -> IgnoredSecurityFields.warnings(manifest.spec(), access).stream())
+        .flatMap(manifest ->
+            IgnoredSecurityFields.warnings(manifest.spec(), address, credentials).stream())
         .forEach(terminal.errors()::println);
     OptionalInt first = port.map(OptionalInt::of).orElse(OptionalInt.empty());
     try (PageOption.ServedPage served = page.open(name, prepared.plan(), running);
         MigratableProtocol protocol =
             new MigratableProtocol(
                 prepared.plan(), first, access, prepared.budget(), folder, terminal, signal)) {
+      LocalProtocol started = protocol.current();
+      URI url = credentials.url(started.clientHost(), started.clientPorts().getFirst());
+      Path binding = claim.bind(credentials.binding(url));
       claim.publish(protocol.reach());
+      StartupBanner banner =
+          new StartupBanner(
+              prepared.inputs(),
+              started,
+              folder,
+              credentials,
+              binding,
+              served.url(),
+              terminal.command());
       int status =
           load.isPresent()
-              ? drive(prepared, protocol.current(), served.url())
-              : wait(prepared, access, protocol, claim, served.url());
+              ? drive(prepared, started.target().as(credentials.client()), served.url())
+              : wait(banner, protocol, claim);
       signal.clearInterrupt();
       List<String> failed = protocol.current().failed();
       if (!failed.isEmpty()) {
@@ -277,21 +316,8 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
-  private int wait(
-      ProgramLoader.Prepared prepared,
-      RouterAccess access,
-      MigratableProtocol protocol,
-      RunningProtocols.Claim claim,
-      Optional<String> url)
+  private int wait(StartupBanner text, MigratableProtocol protocol, RunningProtocols.Claim claim)
       throws CommandException {
-    StartupBanner text =
-        new StartupBanner(
-            prepared.inputs(),
-            protocol.current(),
-            protocol.directory(),
-            access.files(),
-            url,
-            terminal.command());
     switch (output) {
       case text -> terminal.print(text.text(time));
       case json -> terminal.print(text.json());
@@ -300,7 +326,7 @@ final class RunCommand implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  private int drive(ProgramLoader.Prepared prepared, LocalProtocol protocol, Optional<String> url)
+  private int drive(ProgramLoader.Prepared prepared, BenchTarget target, Optional<String> url)
       throws CommandException {
     url.ifPresent(at -> terminal.errors().println("Dashboard: " + at));
     Duration whole = time.orElse(FOR_EVER);
@@ -310,7 +336,7 @@ final class RunCommand implements Callable<Integer> {
     BenchOptions options =
         BenchOptions.of(prepared.inputs().name(), plan, load.orElse(1), connections)
             .lasting(warmup, whole.minus(warmup));
-    BenchReport report = LoadRun.drive(protocol, prepared.inputs(), options, terminal);
+    BenchReport report = LoadRun.drive(target, prepared.inputs(), options, terminal);
     switch (output) {
       case text -> terminal.print(BenchTable.of(report));
       case json -> terminal.print(BenchJson.write(report));

@@ -5,8 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.running.Examples;
+import dev.dedalus.cli.running.LocalCredentials;
 import dev.dedalus.cli.running.LocalProtocol;
-import dev.dedalus.cli.running.RouterAccess;
+import dev.dedalus.client.Binding;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
@@ -15,7 +16,7 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.router.access.ClientPortFiles;
 import dev.dedalus.router.request.ProgramCatalogue;
 import dev.dedalus.semantics.IntRange;
-import java.net.InetAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,8 @@ final class StartupBanner {
   private final Inputs inputs;
   private final LocalProtocol protocol;
   private final Optional<DataDirectory> data;
-  private final ClientPortFiles files;
+  private final LocalCredentials credentials;
+  private final Path binding;
   private final Optional<String> page;
   private final String command;
 
@@ -40,13 +42,15 @@ final class StartupBanner {
       Inputs inputs,
       LocalProtocol protocol,
       Optional<DataDirectory> data,
-      ClientPortFiles files,
+      LocalCredentials credentials,
+      Path binding,
       Optional<String> page,
       String command) {
     this.inputs = inputs;
     this.protocol = protocol;
     this.data = data;
-    this.files = files;
+    this.credentials = credentials;
+    this.binding = binding;
     this.page = page;
     this.command = command;
   }
@@ -61,18 +65,22 @@ final class StartupBanner {
       FieldDetails details =
           ProgramCatalogue.details(inputs.program()).getOrDefault(load.name(), FieldDetails.NONE);
       Map<String, IntRange> ranges = inputs.program().request(load.name()).ranges();
-      text.append("  ").append(Examples.curl(form, details, ranges, router)).append('\n');
+      text.append("  ").append(Examples.curl(curl(), form, details, ranges, router)).append('\n');
       text.append("  ")
           .append(Examples.call(command, inputs.name(), form, details, ranges))
           .append('\n');
     }
-    if (files.tls().isPresent()) {
+    ClientPortFiles files = credentials.files();
+    if (files.tls().isPresent() && !credentials.hasOwnCertificate()) {
       text.append("The routers use TLS. Add --cacert FILE to these commands.\n");
     }
-    if (files.access().isPresent()) {
+    if (files.access().isEmpty()) {
+      text.append("Every client that can connect may read and change the data.\n");
+    } else if (credentials.token().isEmpty()) {
       text.append(
           "The routers require a token or a client certificate (docs/operate/authentication.md).\n");
     }
+    text.append("Binding for clients: ").append(binding).append('\n');
     text.append(
         data.map(directory -> "Data directory: " + directory + "\n")
             .orElse("All state is lost on exit.\n"));
@@ -85,6 +93,16 @@ final class StartupBanner {
         .toString();
   }
 
+  /** Reads the token from a file, because other users can see the arguments of a process. */
+  private String curl() {
+    String authority = SourceArguments.quoted(binding.resolve(Binding.CA_FILE).toString());
+    String header =
+        SourceArguments.quoted(binding.resolve(LocalCredentials.HEADER_FILE).toString());
+    return "curl"
+        + (credentials.hasOwnCertificate() ? " --cacert " + authority : "")
+        + (credentials.token().isPresent() ? " -H @" + header : "");
+  }
+
   /** Lists the process ids, four to a line, so that a user can kill a process to see the effect. */
   private String processIds() {
     return protocol.members().stream()
@@ -95,13 +113,16 @@ final class StartupBanner {
   }
 
   /**
-   * The banner as JSON: {@code {"protocol": .., "urls": [..], "processes": [..]}}, with the
-   * additional keys {@code "data"} for a data directory and {@code "ui"} for a dashboard.
+   * The banner as JSON: {@code {"protocol": .., "urls": [..], "binding": .., "processes": [..]}},
+   * with the additional keys {@code "token"} for the binding's token, {@code "data"} for a data
+   * directory and {@code "ui"} for a dashboard.
    */
   String json() {
     ObjectNode document = JsonNodeFactory.instance.objectNode().put("protocol", inputs.name());
     ArrayNode urls = document.putArray("urls");
     protocol.clientPorts().forEach(port -> urls.add(url(port)));
+    document.put("binding", binding.toString());
+    credentials.token().ifPresent(token -> document.put("token", token));
     ArrayNode processes = document.putArray("processes");
     for (LocalProtocol.Member member : protocol.members()) {
       processes
@@ -117,12 +138,6 @@ final class StartupBanner {
   }
 
   private String url(int port) {
-    boolean tls = files.tls().isPresent();
-    InetAddress address = protocol.clientHost();
-    String host = tls ? RouterAccess.serverName(address) : address.getHostAddress();
-    return (tls ? "https://" : "http://")
-        + (host.contains(":") ? "[" + host + "]" : host)
-        + ":"
-        + port;
+    return credentials.url(protocol.clientHost(), port).toString();
   }
 }

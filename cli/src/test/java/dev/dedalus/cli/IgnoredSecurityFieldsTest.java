@@ -2,7 +2,7 @@ package dev.dedalus.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.dedalus.cli.running.RouterAccess;
+import dev.dedalus.cli.running.LocalCredentials;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.manifest.ManifestReader;
 import dev.dedalus.router.access.ClientPortFiles;
@@ -16,13 +16,11 @@ class IgnoredSecurityFieldsTest {
   private static final String PREFIX = "warning: dedalus run ignores ";
 
   @Test
-  void namesEachFieldAndItsLocalCounterpart() {
+  void namesEachFieldAndItsLocalCounterpart() throws Exception {
     assertEquals(
         List.of(
-            PREFIX
-                + "spec.access.tls; clients use plaintext unless you pass --tls-cert and --tls-key",
-            PREFIX
-                + "spec.access.rules; every caller may send every request unless you pass --access",
+            PREFIX + "spec.access.tls; clients use plaintext, as the options say",
+            PREFIX + "spec.access.rules; every caller may send every request",
             PREFIX
                 + "spec.tls; peers use plaintext unless you set up TLS (docs/internals/processes.md)"),
         warnings("access: {tls: {}, rules: []}, tls: {}", "127.0.0.1", ClientPortFiles.NONE));
@@ -33,7 +31,7 @@ class IgnoredSecurityFieldsTest {
   }
 
   @Test
-  void sourcesMatterOnlyBeyondTheLoopbackInterface() {
+  void sourcesMatterOnlyBeyondTheLoopbackInterface() throws Exception {
     String fields = "access: {from: [{podSelector: {}}]}, tls: {peers: Disabled}";
     assertEquals(List.of(), warnings(fields, "127.0.0.1", ClientPortFiles.NONE));
     assertEquals(
@@ -41,13 +39,16 @@ class IgnoredSecurityFieldsTest {
         warnings(fields, "0.0.0.0", ClientPortFiles.NONE));
   }
 
-  private static List<String> warnings(String fields, String address, ClientPortFiles files) {
+  private static List<String> warnings(String fields, String address, ClientPortFiles files)
+      throws Exception {
     String text =
         "{apiVersion: dedalus.dev/v1alpha1, kind: DedalusProtocol, metadata: {name: kv},"
             + " spec: {program: {library: kv}, %s}}".formatted(fields);
     ProtocolSpec spec =
         ManifestReader.read("test", text).manifest().orElseThrow().protocol().spec();
-    return IgnoredSecurityFields.warnings(
-        spec, new RouterAccess(InetAddress.ofLiteral(address), List.of(), files));
+    try (LocalCredentials local =
+        LocalCredentials.create(files, Optional.empty(), Optional.empty())) {
+      return IgnoredSecurityFields.warnings(spec, InetAddress.ofLiteral(address), local);
+    }
   }
 }

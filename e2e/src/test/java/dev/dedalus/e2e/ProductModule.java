@@ -61,7 +61,7 @@ enum ProductModule {
       "replicas survivor training"),
   CRDS(
       List.of(VALUES, OPTIMIZER, ADMIN),
-      "crds crds.status",
+      "crds crds.status pki",
       "crds.manifest crds.resource",
       "inputs"),
   OPERATOR(

@@ -34,7 +34,9 @@ final class LocalStore implements AutoCloseable {
 
   /** Starts a program or a manifest. */
   LocalStore(Path checkout, Path manifest, Path directory, String... options) throws IOException {
-    List<String> words = new ArrayList<>(List.of("./dedalus", "run", "--output=json"));
+    List<String> words =
+        new ArrayList<>(
+            List.of("env", "DEDALUS_ANONYMOUS=true", "./dedalus", "run", "--output=json"));
     words.addAll(List.of(options));
     words.addAll(List.of("--data=" + directory.resolve("data"), manifest.toString()));
     command = processes.start(words, checkout);

@@ -68,7 +68,7 @@ public enum Metric implements Registrable {
       ALL,
       COUNTER,
       "dedalus.connections.refused",
-      "Peer connections refused: wrong deployment, plan, name or epoch, or too many connections"),
+      "Peer connections refused: wrong secret, deployment, plan, name or epoch, or too many connections"),
   DEPLOYMENT_MISMATCHES(
       ALL,
       COUNTER,

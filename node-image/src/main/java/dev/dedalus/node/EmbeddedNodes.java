@@ -102,7 +102,16 @@ public final class EmbeddedNodes implements AutoCloseable {
     }
     NodeSettings settings =
         new NodeSettings(
-            plan.hash(), placement, plan.routers(), node, Epoch.starting(now, random), 0, 0);
+            plan.hash(),
+            placement,
+            plan.routers(),
+            node,
+            Epoch.starting(now, random),
+            0,
+            0,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(secret));
     NodeProcess process = NodeProcess.start(settings, wal, silent);
     nodes.put(node.name(), process);
     if (wal.isPresent()) {

@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.cutover.ControlServer;
 import dev.dedalus.cutover.NetworkWarmUp;
 import dev.dedalus.cutover.NodeCommands;
@@ -144,7 +145,9 @@ public final class NodeMain {
     NodeOptions options = given;
     Optional<NodeWal> wal = Optional.empty();
     long now = System.currentTimeMillis();
+    Optional<TransferSecret> secret;
     try {
+      secret = TransferSecret.of(System.getenv());
       if (WalSchema.isLogged(plan.placement(), node)) {
         NodeStartup startup =
             new NodeStartup(
@@ -175,7 +178,8 @@ public final class NodeMain {
             options.port(),
             options.healthPort(),
             tls,
-            deployment);
+            deployment,
+            secret);
     return new NodeLifecycle(options, settings, wal, health, hints, shutdown, System.out, log)
         .run(AddressFile.patience());
   }

@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.placement.CarryingParts;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
  * @param healthPort the health and metrics port, or 0 for any free port
  * @param tls the credentials of the peer port, or empty for plaintext; the caller closes them
  * @param deployment the identity that peers must share, if they have one
+ * @param secret the secret of a local protocol
  */
 public record NodeSettings(
     String plan,
@@ -37,9 +39,10 @@ public record NodeSettings(
     int port,
     int healthPort,
     Optional<PeerTls> tls,
-    Optional<DeploymentId> deployment) {
+    Optional<DeploymentId> deployment,
+    Optional<TransferSecret> secret) {
 
-  /** Creates the settings of a node without TLS or an identity. */
+  /** Creates the settings of a node without TLS, an identity or a secret. */
   public NodeSettings(
       String plan,
       Placement placement,
@@ -56,6 +59,7 @@ public record NodeSettings(
         epoch,
         port,
         healthPort,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
@@ -80,6 +84,7 @@ public record NodeSettings(
     return NetworkSettings.of(plan, node.name(), epoch, port)
         .withTls(tls)
         .withDeployment(deployment)
+        .withSecret(secret)
         .withRouters(ReplyPaths.senders(placement).contains(node.name()) ? routers : 0)
         .withGroup(
             CarryingParts.othersOf(placement, node).stream()

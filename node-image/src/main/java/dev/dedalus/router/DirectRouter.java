@@ -61,6 +61,7 @@ public final class DirectRouter implements AutoCloseable {
       Placement placement,
       int port,
       CorsPolicy origins,
+      ClientPortSecurity security,
       DeploymentId deployment,
       Consumer<Message> nodes) {
     this.program = placement.program();
@@ -89,13 +90,7 @@ public final class DirectRouter implements AutoCloseable {
     ClientCounters counters = new ClientCounters();
     this.clients =
         new ClientServer(
-            loop,
-            port,
-            origins,
-            core.httpApi(counters),
-            core.binaryApi(counters),
-            pass,
-            ClientPortSecurity.none());
+            loop, port, origins, core.httpApi(counters), core.binaryApi(counters), pass, security);
     long startNanos = System.nanoTime();
     this.clock =
         loop.scheduleWithFixedDelay(

@@ -1,6 +1,7 @@
 package dev.dedalus.router;
 
 import dev.dedalus.admin.health.TlsStatus;
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.frame.MalformedFrameException;
@@ -100,7 +101,8 @@ final class RouterProcess
     NetworkSettings peering =
         NetworkSettings.of(settings.planHash(), settings.name(), epoch, settings.port())
             .withTls(peerTls)
-            .withDeployment(settings.deployment());
+            .withDeployment(settings.deployment())
+            .withSecret(TransferSecret.of(System.getenv()));
     this.network = new PeerNetwork(loop, peering, relations, this, registry, log);
     this.credit = CreditLedger.of(settings.placement(), network::queryQuota);
     this.peers = new PeerLinks(network, relations, pass, credit);

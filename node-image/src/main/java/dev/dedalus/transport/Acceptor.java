@@ -1,7 +1,9 @@
 package dev.dedalus.transport;
 
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.process.ListenAddress;
+import dev.dedalus.transport.deployment.PeerSecret;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -28,6 +30,7 @@ final class Acceptor {
 
   private final EventLoop loop;
   private final NetworkCounters counters;
+  private final Optional<TransferSecret> secret;
   private final Optional<ConnectionGuard> guard;
   private final Supplier<IncomingConnection> handlers;
   private final ChannelGroup accepted;
@@ -36,10 +39,12 @@ final class Acceptor {
   Acceptor(
       EventLoop loop,
       NetworkCounters counters,
+      Optional<TransferSecret> secret,
       Optional<ConnectionGuard> guard,
       Supplier<IncomingConnection> handlers) {
     this.loop = loop;
     this.counters = counters;
+    this.secret = secret;
     this.guard = guard;
     this.handlers = handlers;
     this.accepted = new DefaultChannelGroup(loop);
@@ -93,6 +98,9 @@ final class Acceptor {
       return;
     }
     accepted.add(connection);
+    secret
+        .map(shared -> PeerSecret.require(shared, counters.connectionsRefused::increment))
+        .ifPresent(connection.pipeline()::addLast);
     initialize(connection, counters, guard, handlers.get());
   }
 

@@ -1,11 +1,13 @@
 package dev.dedalus.transport;
 
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.health.Log;
 import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.address.AddressBook.Address;
 import dev.dedalus.transport.address.NameLookup;
 import dev.dedalus.transport.deployment.DeploymentCheck;
+import dev.dedalus.transport.deployment.PeerSecret;
 import dev.dedalus.transport.relay.Tunnels;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import io.netty.bootstrap.Bootstrap;
@@ -37,6 +39,7 @@ final class Connector {
 
   private final EventLoop loop;
   private final NetworkCounters counters;
+  private final Optional<TransferSecret> secret;
   private final Optional<ConnectionGuard> guard;
   private final DeploymentCheck deployment;
   private final Tunnels tunnels;
@@ -50,6 +53,7 @@ final class Connector {
       Log log) {
     this.loop = loop;
     this.counters = counters;
+    this.secret = settings.secret();
     this.guard = guard;
     this.deployment =
         new DeploymentCheck(settings.deployment(), counters.deploymentMismatches, log);
@@ -137,6 +141,7 @@ final class Connector {
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
+                    secret.map(PeerSecret::present).ifPresent(channel.pipeline()::addLast);
                     initialize(channel, peer, handler);
                   }
                 })

@@ -1,5 +1,6 @@
 package dev.dedalus.transport;
 
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.transport.deployment.DeploymentId;
 import dev.dedalus.transport.tls.PeerTls;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param routers the number of the plan's initial routers, which get the replies for a home router
  *     that is down; 0 if this process sends no replies
  * @param deployment peers with another identity are refused; if empty, none are
+ * @param secret what every socket between the processes of a local protocol starts with
  */
 public record NetworkSettings(
     String plan,
@@ -34,7 +36,8 @@ public record NetworkSettings(
     int silenceMillisMax,
     Optional<PeerTls> tls,
     int routers,
-    Optional<DeploymentId> deployment) {
+    Optional<DeploymentId> deployment,
+    Optional<TransferSecret> secret) {
   /** The default acknowledgement timeout. */
   public static final int SILENCE_MILLIS_MAX = 3_000;
 
@@ -77,6 +80,7 @@ public record NetworkSettings(
         SILENCE_MILLIS_MAX,
         Optional.empty(),
         0,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -129,6 +133,13 @@ public record NetworkSettings(
     return copy.build();
   }
 
+  /** Returns a copy with the given secret. */
+  public NetworkSettings withSecret(Optional<TransferSecret> shared) {
+    Copy copy = new Copy();
+    copy.secret = shared;
+    return copy.build();
+  }
+
   /** The components that a copy can change. The others come from this record. */
   private final class Copy {
     Set<String> siblings = siblings();
@@ -138,6 +149,7 @@ public record NetworkSettings(
     Optional<PeerTls> tls = tls();
     int routers = routers();
     Optional<DeploymentId> deployment = deployment();
+    Optional<TransferSecret> secret = secret();
 
     NetworkSettings build() {
       return new NetworkSettings(
@@ -151,7 +163,8 @@ public record NetworkSettings(
           silenceMillisMax,
           tls,
           routers,
-          deployment);
+          deployment,
+          secret);
     }
   }
 }

@@ -96,7 +96,9 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     this.connector = new Connector(loop, settings, counters, guard, log);
     this.group = new RestartGroupLinks(this, settings);
     this.flowControl = new FlowControl(settings.siblings(), group, witnesses);
-    this.acceptor = new Acceptor(loop, counters, guard, () -> new IncomingConnection(this, guard));
+    this.acceptor =
+        new Acceptor(
+            loop, counters, settings.secret(), guard, () -> new IncomingConnection(this, guard));
   }
 
   /**

@@ -184,7 +184,8 @@ final class LoopbackNodes {
             0,
             0,
             tls(placement, node.name()),
-            Optional.of(new DeploymentId("test")));
+            Optional.of(new DeploymentId("test")),
+            Optional.empty());
     NodeProcess process = NodeProcess.start(settings, wal, log);
     synchronized (this) {
       opened.add(process);

@@ -145,7 +145,8 @@ class PrometheusIT {
   /** Starts a protocol, and returns its URLs and processes. */
   private JsonNode runLocally(String... arguments) throws IOException {
     List<String> command =
-        new ArrayList<>(List.of("../dedalus", "run", "--temporary", "--output", "json"));
+        new ArrayList<>(
+            List.of("../dedalus", "run", "--temporary", "--anonymous", "--output", "json"));
     command.addAll(List.of(arguments));
     Process run =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();

@@ -104,7 +104,16 @@ public final class InProcessCluster implements AutoCloseable {
     Epoch life = Epoch.starting(now, new SplittableRandom());
     NodeSettings settings =
         new NodeSettings(
-            plan.hash(), plan.placement(), plan.routers(), node, life, 0, 0, tls, Optional.empty());
+            plan.hash(),
+            plan.placement(),
+            plan.routers(),
+            node,
+            life,
+            0,
+            0,
+            tls,
+            Optional.empty(),
+            Optional.empty());
     NodeProcess process = NodeProcess.start(settings, kept, line -> {});
     opened.add(process);
     failures.put(node.name(), process.failed());

@@ -62,7 +62,7 @@ public final class DevPage {
     return new StatusPageServer(port, StatusPage.load(DevPage.class), new DevPage(session)::handle);
   }
 
-  private void handle(HttpExchange exchange) throws IOException {
+  private void handle(String path, HttpExchange exchange) throws IOException {
     HttpHeaders headers = new DefaultHttpHeaders();
     exchange.getRequestHeaders().forEach(headers::add);
     if (!CorsPolicy.NONE.permits(headers, exchange.getLocalAddress())) {
@@ -71,7 +71,7 @@ public final class DevPage {
       StatusPageServer.send(exchange, 405, "text/plain", "only POST is allowed");
     } else {
       try {
-        answer(exchange);
+        answer(path, exchange);
       } catch (CommandException
           | QueryException
           | IllegalArgumentException
@@ -81,24 +81,23 @@ public final class DevPage {
     }
   }
 
-  private void answer(HttpExchange exchange) throws IOException, CommandException {
+  private void answer(String path, HttpExchange exchange) throws IOException, CommandException {
     byte[] bytes = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
     if (bytes.length > BODY_BYTES_MAX) {
       throw CommandException.input("the request exceeds 4 MiB");
     }
     JsonNode body = CellText.json(new String(bytes, StandardCharsets.UTF_8));
-    String path = exchange.getRequestURI().getPath();
-    if (path.equals("/export")) {
+    if (path.equals("export")) {
       export(body, exchange);
       return;
     }
     Object result =
         switch (path) {
-          case "/state" -> session.state().set("requests", forms());
-          case "/rows" -> rows(body.path("query").asText());
-          case "/call" -> call(body);
-          case "/clock" -> session.server().advance(body.path("seconds").asLong());
-          case "/clear" -> {
+          case "state" -> session.state().set("requests", forms());
+          case "rows" -> rows(body.path("query").asText());
+          case "call" -> call(body);
+          case "clock" -> session.server().advance(body.path("seconds").asLong());
+          case "clear" -> {
             session.reload(false);
             yield true;
           }
@@ -133,7 +132,10 @@ public final class DevPage {
    */
   private String call(JsonNode body) throws CommandException {
     try (DedalusClient client =
-        DedalusClient.connect(session.server().address(), ClientOptions.newSession())) {
+        DedalusClient.connect(
+            session.server().address(),
+            ClientOptions.newSession(),
+            session.credentials().client())) {
       RequestForm form = client.catalogue().request(body.path("request").asText());
       Value[] values =
           new RequestArguments(form, client.details(form.name()))

@@ -11,6 +11,8 @@ import dev.dedalus.query.Query;
 import dev.dedalus.query.QueryTable;
 import dev.dedalus.query.TableSource;
 import dev.dedalus.router.DirectRouter;
+import dev.dedalus.router.access.ClientPortFiles;
+import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.transport.deployment.DeploymentId;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +57,7 @@ final class DevServer implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final EventLoop loop = group.next();
   private final RecentEntries entries = new RecentEntries();
+  private final ClientPortFiles files;
   private final Consumer<String> problems;
   private volatile @Nullable Served served;
   private volatile int port;
@@ -73,7 +77,8 @@ final class DevServer implements AutoCloseable {
    *
    * @param port the client port, or 0 for any free port
    */
-  DevServer(int port, Consumer<String> problems) {
+  DevServer(int port, ClientPortFiles files, Consumer<String> problems) {
+    this.files = files;
     this.port = port;
     this.problems = problems;
     var _ =
@@ -169,6 +174,7 @@ final class DevServer implements AutoCloseable {
               next.placement(),
               port,
               next.origins(),
+              ClientPortSecurity.load(files, InstantSource.system(), _ -> {}),
               deployment,
               message -> {
                 served().network().submit(message);

@@ -2,6 +2,7 @@ package dev.dedalus.cli.dev;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.cli.input.InputReader;
+import dev.dedalus.cli.running.LocalCredentials;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.inputs.Inputs;
@@ -19,6 +20,7 @@ public final class DevSession implements AutoCloseable {
   private final Map<String, String> parameters;
   private final Terminal terminal;
   private final WatchedFiles files;
+  private final LocalCredentials credentials;
   private final DevServer server;
   private final BackgroundTests tests;
   private volatile String name = "";
@@ -34,13 +36,19 @@ public final class DevSession implements AutoCloseable {
    * @param port the client port, or 0 for any free port
    */
   public DevSession(
-      Path file, Map<String, String> parameters, String arguments, int port, Terminal terminal) {
+      Path file,
+      Map<String, String> parameters,
+      String arguments,
+      int port,
+      LocalCredentials credentials,
+      Terminal terminal) {
+    this.credentials = credentials;
     this.file = file;
     this.parameters = parameters;
     this.terminal = terminal;
     this.files = new WatchedFiles(file);
     this.tests = new BackgroundTests(terminal, arguments);
-    this.server = new DevServer(port, this::failed);
+    this.server = new DevServer(port, credentials.files(), this::failed);
   }
 
   /** Returns the name of the first version that was served, or empty before that. */
@@ -51,6 +59,11 @@ public final class DevSession implements AutoCloseable {
   /** Returns the client port. */
   public int port() {
     return server.address().getPort();
+  }
+
+  /** Returns what the client port requires. */
+  public LocalCredentials credentials() {
+    return credentials;
   }
 
   DevServer server() {

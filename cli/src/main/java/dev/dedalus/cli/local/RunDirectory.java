@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 final class RunDirectory {
   private static final String PREFIX = "dedalus-run-";
 
+  /** The processes of both plans of a migration connect to each other, so they share it. */
+  private static final TransferSecret SECRET = TransferSecret.random();
+
   private final Path root;
 
   private RunDirectory(Path root) {
@@ -33,7 +36,7 @@ final class RunDirectory {
   static RunDirectory create(String planJson) throws IOException {
     RunDirectory directory = new RunDirectory(Files.createTempDirectory(PREFIX));
     Files.writeString(directory.plan(), planJson, StandardCharsets.UTF_8);
-    TransferSecret.random().write(directory.transferSecret());
+    SECRET.write(directory.transferSecret());
     return directory;
   }
 

@@ -20,9 +20,13 @@ public final class Examples {
 
   private Examples() {}
 
-  /** A line for curl, for the router with this URL. */
+  /** A line for curl, which starts with the given words, for the router with this URL. */
   public static String curl(
-      RequestForm form, FieldDetails details, Map<String, IntRange> ranges, String router) {
+      String curl,
+      RequestForm form,
+      FieldDetails details,
+      Map<String, IntRange> ranges,
+      String router) {
     String url = router + "/v1/requests/" + form.name();
     List<Field> fields = form.fields();
     boolean plain =
@@ -30,12 +34,12 @@ public final class Examples {
             && (fields.getFirst().type() == Type.Basic.BYTES
                 || fields.getFirst().type() == Type.Basic.STRING);
     if (plain) {
-      return "curl -H 'Content-Type: text/plain' -d " + TEXT + " " + url;
+      return curl + " -H 'Content-Type: text/plain' -d " + TEXT + " " + url;
     }
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     fields.forEach(field ->
         body.set(field.name(), JsonValues.write(value(field, ranges), details.type(field))));
-    return "curl -H 'Content-Type: application/json' -d '" + body + "' " + url;
+    return curl + " -H 'Content-Type: application/json' -d '" + body + "' " + url;
   }
 
   /** A line for {@code call}. */

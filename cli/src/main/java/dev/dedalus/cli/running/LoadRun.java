@@ -3,6 +3,7 @@ package dev.dedalus.cli.running;
 import dev.dedalus.cli.bench.Bench;
 import dev.dedalus.cli.bench.BenchOptions;
 import dev.dedalus.cli.bench.BenchReport;
+import dev.dedalus.cli.bench.BenchTarget;
 import dev.dedalus.cli.bench.KeyDistribution;
 import dev.dedalus.cli.bench.RequestMix;
 import dev.dedalus.cli.terminal.CommandException;
@@ -44,9 +45,9 @@ public final class LoadRun {
    * @throws CommandException if no router takes a session, or the workload cannot be counted
    */
   public static BenchReport drive(
-      LocalProtocol protocol, Inputs inputs, BenchOptions options, Terminal terminal)
+      BenchTarget target, Inputs inputs, BenchOptions options, Terminal terminal)
       throws CommandException {
-    Bench.Load load = new Bench.Load(protocol.target(), options, mix(inputs));
+    Bench.Load load = new Bench.Load(target, options, mix(inputs));
     return drive(List.of(load), terminal).getFirst();
   }
 

@@ -14,18 +14,23 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The protocols that this user runs on this machine: a file each, in a folder that only the user
- * can read. A file whose process is gone counts as absent, and is deleted when it is met.
+ * can read, and a directory with the binding of each. A file whose process is gone counts as
+ * absent, and is deleted when it is met.
  */
 public final class RunningProtocols {
   private static final String END = ".json";
+  private static final FileAttribute<?> OWNER_ONLY =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   private final Path folder;
 
@@ -65,7 +70,7 @@ public final class RunningProtocols {
       return Optional.empty();
     }
     if (found.isEmpty() || !found.get().isAlive()) {
-      delete(file);
+      delete(name);
       return Optional.empty();
     }
     return found;
@@ -110,6 +115,11 @@ public final class RunningProtocols {
           name + " was started by a version before 0.6.0; stop it, and run it again with this one");
     }
     return found;
+  }
+
+  /** Returns the directory with the binding of a protocol, which exists while that runs. */
+  public Path binding(String name) {
+    return folder.resolve(name + "-app");
   }
 
   /** The names of all, in order. */
@@ -184,17 +194,16 @@ public final class RunningProtocols {
       return;
     }
     try {
-      Files.createDirectory(
-          folder,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      Files.createDirectory(folder, OWNER_ONLY);
     } catch (FileAlreadyExistsException e) {
       // Another process was faster.
     }
   }
 
-  private void delete(Path file) {
+  private void delete(String name) {
     try {
-      Files.deleteIfExists(file);
+      new TemporaryDirectory(binding(name)).close();
+      Files.deleteIfExists(folder.resolve(name + END));
       Files.deleteIfExists(folder);
     } catch (DirectoryNotEmptyException | NoSuchFileException e) {
       // Others use the folder.
@@ -225,10 +234,28 @@ public final class RunningProtocols {
       }
     }
 
+    /**
+     * Writes the binding, and returns its directory. Clients see all of its files or none.
+     *
+     * @throws CommandException if a file cannot be written
+     */
+    public Path bind(Map<String, String> entries) throws CommandException {
+      try {
+        Path next = Files.createTempDirectory(folder, "." + name, OWNER_ONLY);
+        for (Map.Entry<String, String> entry : entries.entrySet()) {
+          Files.writeString(next.resolve(entry.getKey()), entry.getValue());
+        }
+        new TemporaryDirectory(binding(name)).close();
+        return Files.move(next, binding(name), StandardCopyOption.ATOMIC_MOVE);
+      } catch (IOException e) {
+        throw CommandException.failed("cannot write to " + folder + ": " + Causes.describe(e));
+      }
+    }
+
     /** Gives the name back. */
     @Override
     public void close() {
-      delete(folder.resolve(name + END));
+      delete(name);
     }
   }
 }

@@ -44,7 +44,7 @@ final class CliProcess implements AutoCloseable {
     this.errors = new Lines(process.errorReader());
   }
 
-  /** Starts a command. */
+  /** Starts a command whose routers need no token. */
   static CliProcess start(Path temporary, String... arguments) throws IOException {
     return startIn(ROOT, temporary, arguments);
   }
@@ -52,6 +52,12 @@ final class CliProcess implements AutoCloseable {
   /** Starts a command in a folder. */
   static CliProcess startIn(Path folder, Path temporary, String... arguments) throws IOException {
     return start(cachedJava(ClassCaches.made().classPath()), folder, temporary, arguments);
+  }
+
+  /** Starts a command in a folder, with the default access settings. */
+  static CliProcess startClosed(Path folder, Path temporary, String... arguments)
+      throws IOException {
+    return start(cachedJava(ClassCaches.made().classPath()), folder, temporary, false, arguments);
   }
 
   /** Starts a command without creating or using {@link ClassCaches}. */
@@ -77,7 +83,9 @@ final class CliProcess implements AutoCloseable {
 
   /** Starts the launcher of another build, with its arguments. */
   static CliProcess startOtherBuild(Path temporary, List<String> command) throws IOException {
-    return startOtherBuildIn(ROOT, temporary, command);
+    List<String> anonymous = new ArrayList<>(List.of("env", "DEDALUS_ANONYMOUS=true"));
+    anonymous.addAll(command);
+    return startOtherBuildIn(ROOT, temporary, anonymous);
   }
 
   /** Starts the launcher of another build in a folder. */
@@ -98,6 +106,12 @@ final class CliProcess implements AutoCloseable {
 
   private static CliProcess start(
       List<String> java, Path folder, Path temporary, String... arguments) throws IOException {
+    return start(java, folder, temporary, true, arguments);
+  }
+
+  private static CliProcess start(
+      List<String> java, Path folder, Path temporary, boolean isAnonymous, String... arguments)
+      throws IOException {
     List<String> command = new ArrayList<>(java);
     command.addAll(
         List.of(
@@ -109,6 +123,7 @@ final class CliProcess implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().put("XDG_RUNTIME_DIR", temporary.toString());
     builder.environment().put("XDG_STATE_HOME", temporary.resolve(STATE).toString());
+    builder.environment().put("DEDALUS_ANONYMOUS", String.valueOf(isAnonymous));
     return new CliProcess(List.of(arguments), builder.start());
   }
 

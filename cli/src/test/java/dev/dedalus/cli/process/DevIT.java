@@ -76,15 +76,18 @@ class DevIT {
           "program people; test wrong { hold(\"a\", 1); pre() :- hold{}. post() :- unknown{}. }");
       dev.command().awaitLine("tests: 1 passed, 1 failed");
       assertContains("needs 'dedalus run'", InProcess.run(temporary, "compare", "people").errors());
-      assertOtherSitesAreRefused(URI.create(dev.page()).getPort());
+      assertOtherSitesAreRefused(URI.create(dev.page()));
       dev.command().stop();
       assertEquals(0, dev.command().status());
     }
   }
 
-  private static void assertOtherSitesAreRefused(int port) throws IOException {
+  private static void assertOtherSitesAreRefused(URI page) throws IOException {
+    int port = page.getPort();
     String request =
-        "POST /state HTTP/1.1\r\nHost: %s\r\nOrigin: http://%s\r\nConnection: close\r\nContent-Length: 2\r\n\r\n{}";
+        "POST "
+            + page.getPath()
+            + "state HTTP/1.1\r\nHost: %s\r\nOrigin: http://%s\r\nConnection: close\r\nContent-Length: 2\r\n\r\n{}";
     assertContains(
         "HTTP/1.1 200", Running.sendBytes(port, request.formatted("localhost:1", "localhost:1")));
     assertContains(

@@ -182,7 +182,7 @@ class TutorialIT {
   private CliProcess start(String words) throws IOException {
     String launcher = System.getProperty("command");
     if (launcher == null) {
-      return CliProcess.startIn(folder, temporary, words.split(" "));
+      return CliProcess.startClosed(folder, temporary, words.split(" "));
     }
     // Hints in the output repeat the name by which the command was called.
     Path link = folder.resolve("dedalus");

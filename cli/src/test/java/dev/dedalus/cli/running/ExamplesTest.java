@@ -28,12 +28,12 @@ class ExamplesTest {
   void writesLinesForCurl() {
     assertEquals(
         "curl -H 'Content-Type: text/plain' -d hello http://127.0.0.1:80/v1/requests/command",
-        Examples.curl(PLAIN, FieldDetails.NONE, Map.of(), "http://127.0.0.1:80"));
+        Examples.curl("curl", PLAIN, FieldDetails.NONE, Map.of(), "http://127.0.0.1:80"));
     assertEquals(
         "curl -H 'Content-Type: application/json'"
             + " -d '{\"item\":\"hello\",\"ballot\":[1,\"nobody\"],\"content\":\"aGVsbG8=\"}'"
             + " http://127.0.0.1:80/v1/requests/put",
-        Examples.curl(SEVERAL, FieldDetails.NONE, Map.of(), "http://127.0.0.1:80"));
+        Examples.curl("curl", SEVERAL, FieldDetails.NONE, Map.of(), "http://127.0.0.1:80"));
   }
 
   @Test

@@ -21,6 +21,19 @@ import org.jspecify.annotations.Nullable;
 public final class AccessControl {
   private static final Rejection NO_TOKENS =
       new Rejection(Cause.INVALID_TOKEN, "this router is not configured to accept tokens");
+  private static final Rejection OTHER_TOKEN =
+      new Rejection(
+          Cause.INVALID_TOKEN,
+          "this is not the protocol's current token; read it again from the binding");
+  private static final Rejection NO_CREDENTIALS =
+      new Rejection(
+          Cause.NO_CREDENTIALS,
+          "this router requires authentication; present a token or a client certificate");
+  private static final Rejection NO_BINDING_TOKEN =
+      new Rejection(
+          Cause.NO_CREDENTIALS,
+          "this router requires the token of the protocol's binding, in the header Authorization:"
+              + " Bearer TOKEN. To serve clients without it, start the protocol with --anonymous");
   private static final Rejection EXPIRED =
       new Rejection(
           Cause.EXPIRED,
@@ -78,7 +91,8 @@ public final class AccessControl {
   int refresh() {
     AccessPolicy latest = policies.get();
     if (latest != policy) {
-      if (!latest.verifier().equals(policy.verifier())) {
+      if (!latest.verifier().equals(policy.verifier())
+          || !latest.bindingTokens().equals(policy.bindingTokens())) {
         tokens.clear();
         generation++;
       }
@@ -92,12 +106,20 @@ public final class AccessControl {
     return generation;
   }
 
+  /** Returns the rejection of a client that has presented nothing. */
+  Rejection noCredentials() {
+    return policy.bindingTokens().isEmpty() ? NO_CREDENTIALS : NO_BINDING_TOKEN;
+  }
+
   /** Verifies a token, or finds it in the cache. */
   Verdict verifyToken(String token) {
-    if (policy.verifier().isEmpty()) {
-      return NO_TOKENS;
-    }
     TokenCache.Key key = TokenCache.Key.of(token);
+    if (policy.bindingTokens().contains(key)) {
+      return Caller.BINDING;
+    }
+    if (policy.verifier().isEmpty()) {
+      return policy.bindingTokens().isEmpty() ? NO_TOKENS : OTHER_TOKEN;
+    }
     Caller cached = tokens.get(key);
     if (cached != null) {
       return cached;

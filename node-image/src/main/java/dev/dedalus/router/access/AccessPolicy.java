@@ -1,7 +1,10 @@
 package dev.dedalus.router.access;
 
 import dev.dedalus.admin.access.AccessFile;
+import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One version of the access file, ready for use.
@@ -9,7 +12,11 @@ import java.util.Optional;
  * @param hash identifies the version at {@code /tls}
  */
 record AccessPolicy(
-    AccessFile file, String hash, AccessRules rules, Optional<TokenVerifier> verifier) {
+    AccessFile file,
+    String hash,
+    AccessRules rules,
+    Set<TokenCache.Key> bindingTokens,
+    Optional<TokenVerifier> verifier) {
 
   /**
    * Parses an access file. If only the rules have changed, the policy takes over the previous
@@ -24,6 +31,11 @@ record AccessPolicy(
             .filter(old -> old.file().tokens().equals(file.tokens()))
             .flatMap(AccessPolicy::verifier)
             .or(() -> file.tokens().map(TokenVerifier::new));
-    return new AccessPolicy(file, AccessFile.hash(text), new AccessRules(file.rules()), verifier);
+    Set<TokenCache.Key> bindingTokens =
+        file.tokenHashes().stream()
+            .map(hash -> TokenCache.Key.ofHash(HexFormat.of().parseHex(hash)))
+            .collect(Collectors.toUnmodifiableSet());
+    return new AccessPolicy(
+        file, AccessFile.hash(text), new AccessRules(file.rules()), bindingTokens, verifier);
   }
 }

@@ -12,6 +12,7 @@ final class AccessRules {
   private final Map<String, Set<String>> requestsByCaller = new HashMap<>();
 
   AccessRules(List<AccessFile.Rule> rules) {
+    requestsByCaller.put(Caller.BINDING.name(), Set.of(AccessFile.ALL));
     for (AccessFile.Rule rule : rules) {
       rule.serviceAccounts().forEach(account -> add(Caller.SERVICE_ACCOUNT + account, rule));
       rule.certificateNames().forEach(name -> add(Caller.CERTIFICATE + name, rule));

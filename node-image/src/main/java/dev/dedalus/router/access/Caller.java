@@ -1,6 +1,7 @@
 package dev.dedalus.router.access;
 
 import dev.dedalus.admin.access.AccessFile;
+import java.util.Optional;
 
 /**
  * An authenticated caller.
@@ -13,6 +14,17 @@ import dev.dedalus.admin.access.AccessFile;
 public record Caller(String name, String group, long expiresMillis) implements Verdict {
   static final String SERVICE_ACCOUNT = "serviceaccount:";
   static final String CERTIFICATE = "certificate:";
+
+  /** Whoever has the token of the protocol's binding. It may send every request. */
+  static final Caller BINDING = new Caller("binding", "binding", Long.MAX_VALUE);
+
+  /**
+   * Returns the name to which the caller's sessions and idempotency keys belong. Those of the
+   * binding belong to nobody, as on an open router, so a retry across the switch runs only once.
+   */
+  public Optional<String> scope() {
+    return equals(BINDING) ? Optional.empty() : Optional.of(name);
+  }
 
   static Caller ofServiceAccount(String namespace, String account, long expiresMillis) {
     String prefix = SERVICE_ACCOUNT + namespace + "/";

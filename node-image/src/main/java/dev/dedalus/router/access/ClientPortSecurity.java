@@ -89,7 +89,8 @@ public final class ClientPortSecurity implements AutoCloseable {
    * @param requests the program's requests; other names in the rules are logged
    */
   public void start(List<String> requests) {
-    if (policy.isPresent() && tls.isEmpty()) {
+    if (tls.isEmpty()
+        && policy.filter(file -> !file.current().file().rules().isEmpty()).isPresent()) {
       log.warn("the client port has rules but no TLS, so tokens travel in plaintext");
     }
     logUnknown(requests);

@@ -11,11 +11,6 @@ import org.jspecify.annotations.Nullable;
  * but a signature is verified again only after the keys or the CAs have changed.
  */
 public final class ConnectionAccess {
-  private static final Rejection NO_CREDENTIALS =
-      new Rejection(
-          Cause.NO_CREDENTIALS,
-          "this router requires authentication; present a token or a client certificate");
-
   private final AccessControl control;
   private final @Nullable SocketAddress client;
   private final Runnable authenticated;
@@ -123,6 +118,6 @@ public final class ConnectionAccess {
     if (token != null) {
       return control.verifyToken(token);
     }
-    return chain.isEmpty() ? NO_CREDENTIALS : control.verifyCertificate(chain);
+    return chain.isEmpty() ? control.noCredentials() : control.verifyCertificate(chain);
   }
 }

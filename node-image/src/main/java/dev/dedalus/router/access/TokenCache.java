@@ -16,7 +16,11 @@ final class TokenCache {
   /** The hash of a token. */
   record Key(long first, long second, long third, long fourth) {
     static Key of(String token) {
-      ByteBuffer hash = ByteBuffer.wrap(Sha256.of(token));
+      return ofHash(Sha256.of(token));
+    }
+
+    static Key ofHash(byte[] bytes) {
+      ByteBuffer hash = ByteBuffer.wrap(bytes);
       return new Key(hash.getLong(), hash.getLong(), hash.getLong(), hash.getLong());
     }
   }

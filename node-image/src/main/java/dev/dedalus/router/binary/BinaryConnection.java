@@ -132,7 +132,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     List<String> forbidden = List.of();
     if (authentication != null) {
       switch (authentication.open()) {
-        case Caller known -> caller = Optional.of(known.name());
+        case Caller known -> caller = known.scope();
         case Rejection rejection -> {
           end(ctx, rejection);
           return;

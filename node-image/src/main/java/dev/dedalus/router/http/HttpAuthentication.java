@@ -73,12 +73,12 @@ public final class HttpAuthentication extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Returns the name of the current request's caller.
+   * Returns the {@link Caller#scope} of the current request's caller, or null if it has none.
    *
    * @throws ProblemException if the caller may not send the request
    */
-  String authorize(String request) throws ProblemException {
-    return require(access.authorize(require(verdict), request)).name();
+  @Nullable String authorize(String request) throws ProblemException {
+    return require(access.authorize(require(verdict), request)).scope().orElse(null);
   }
 
   private Caller require(@Nullable Verdict given) throws ProblemException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.dedalus.admin.access.AccessFile;
 import dev.dedalus.certificates.TestAuthority;
 import dev.dedalus.certificates.TestIssuer;
 import dev.dedalus.health.RateLimitedLog;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
@@ -72,6 +74,27 @@ class AccessControlTest {
     Caller root = accepted(RSA.token("ops/root", EXPIRY));
     assertEquals(root, connection.authorize(root, "delete"));
     assertRejected(Cause.FORBIDDEN, RSA.token("shop2/web", EXPIRY));
+  }
+
+  @Test
+  void aBindingsTokenAllowsEverythingWithTheSessionsOfAnOpenRouterUntilItIsRemoved() {
+    admitTokens("old", "new");
+    connection.presentToken("old");
+    Caller caller = assertInstanceOf(Caller.class, connection.caller());
+    assertEquals(Optional.empty(), caller.scope());
+    assertEquals(caller, connection.authorize(caller, "delete"));
+    assertEquals(caller, accepted("new"));
+    assertRejected(Cause.INVALID_TOKEN, AccessFile.hash("new"));
+
+    admitTokens("new");
+    assertCause(Cause.INVALID_TOKEN, connection.caller());
+    assertEquals(caller, connection.replaceToken("new"));
+  }
+
+  private void admitTokens(String... tokens) {
+    List<String> hashes = Stream.of(tokens).map(AccessFile::hash).toList();
+    String file = new AccessFile(Optional.empty(), hashes, List.of()).toJson();
+    policy = AccessPolicy.parse(file, Optional.of(policy));
   }
 
   @Test

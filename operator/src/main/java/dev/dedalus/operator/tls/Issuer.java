@@ -1,6 +1,8 @@
 package dev.dedalus.operator.tls;
 
 import dev.dedalus.admin.health.TlsStatus;
+import dev.dedalus.pki.Credential;
+import dev.dedalus.pki.Validity;
 import java.security.cert.X509Certificate;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,8 @@
 package dev.dedalus.operator.tls;
 
+import dev.dedalus.pki.Credential;
+import dev.dedalus.pki.PemText;
+import dev.dedalus.pki.Validity;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;

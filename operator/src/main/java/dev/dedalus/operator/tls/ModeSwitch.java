@@ -1,6 +1,7 @@
 package dev.dedalus.operator.tls;
 
 import dev.dedalus.admin.health.PeerTlsMode;
+import dev.dedalus.pki.Validity;
 import java.time.Instant;
 import java.util.Optional;
 

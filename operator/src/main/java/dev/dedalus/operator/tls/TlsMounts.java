@@ -5,6 +5,7 @@ import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.admin.plan.PeerIdentity;
 import dev.dedalus.crds.ClientTls;
 import dev.dedalus.operator.fetch.ClientChecks;
+import dev.dedalus.pki.Credential;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.KeyToPath;

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.dedalus.admin.health.PeerTlsMode;
+import dev.dedalus.pki.Credential;
+import dev.dedalus.pki.PemText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;

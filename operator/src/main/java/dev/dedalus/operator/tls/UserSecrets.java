@@ -1,5 +1,7 @@
 package dev.dedalus.operator.tls;
 
+import dev.dedalus.pki.Credential;
+import dev.dedalus.pki.PemText;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

@@ -12,6 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.health.PeerTlsMode;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.pki.Certificates;
+import dev.dedalus.pki.Credential;
+import dev.dedalus.pki.PemText;
+import dev.dedalus.pki.Validity;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.dedalus.admin.health.PeerTlsMode;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.pki.Validity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;

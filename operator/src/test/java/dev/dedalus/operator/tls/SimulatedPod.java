@@ -3,6 +3,7 @@ package dev.dedalus.operator.tls;
 import dev.dedalus.admin.access.AccessFile;
 import dev.dedalus.admin.health.PeerTlsMode;
 import dev.dedalus.admin.health.TlsStatus;
+import dev.dedalus.pki.PemText;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Volume;

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.crds.ClientTls;
+import dev.dedalus.pki.Certificates;
+import dev.dedalus.pki.Credential;
+import dev.dedalus.pki.PemText;
+import dev.dedalus.pki.Validity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

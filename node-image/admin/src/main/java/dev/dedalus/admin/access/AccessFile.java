@@ -18,10 +18,11 @@ import java.util.regex.Pattern;
  * The content of an access file. The constructors and {@link #parse} throw {@link
  * IllegalArgumentException} with a message for users.
  *
- * @param tokens how to verify tokens; if empty, routers reject every token
+ * @param tokens how to verify ServiceAccount tokens; if empty, routers reject them
+ * @param tokenHashes the {@link #hash} of each token of a binding, which allows every request
  * @param rules the permissions, which add up; an empty list denies every caller
  */
-public record AccessFile(Optional<Tokens> tokens, List<Rule> rules) {
+public record AccessFile(Optional<Tokens> tokens, List<String> tokenHashes, List<Rule> rules) {
   /** The environment variable that holds the path of a router's access file. */
   public static final String VARIABLE = "DEDALUS_ACCESS_FILE";
 
@@ -80,12 +81,26 @@ public record AccessFile(Optional<Tokens> tokens, List<Rule> rules) {
   }
 
   public AccessFile {
+    tokenHashes = List.copyOf(tokenHashes);
     rules = List.copyOf(rules);
+    require(
+        tokenHashes.stream().allMatch(hash -> hash.matches("[0-9a-f]{64}")),
+        "tokenHashes must be SHA-256 hashes, each as 64 lowercase hexadecimal digits");
+  }
+
+  /** Creates a file with rules only. */
+  public AccessFile(Optional<Tokens> tokens, List<Rule> rules) {
+    this(tokens, List.of(), rules);
+  }
+
+  /** Returns the file that admits only the token of a binding. */
+  public static AccessFile ofToken(String token) {
+    return new AccessFile(Optional.empty(), List.of(hash(token)), List.of());
   }
 
   /** Parses a file's text. Unknown members are errors, because they may be meant to restrict. */
   public static AccessFile parse(String text) {
-    JsonNode root = object(tree(text, "the file"), "the file", "tokens", "rules");
+    JsonNode root = object(tree(text, "the file"), "the file", "tokens", "tokenHashes", "rules");
     require(root.path("rules").isArray(), "rules must be a list; an empty list denies all callers");
     List<Rule> rules = new ArrayList<>();
     for (JsonNode rule : root.path("rules")) {
@@ -96,10 +111,13 @@ public record AccessFile(Optional<Tokens> tokens, List<Rule> rules) {
               strings(rule, "certificateNames"),
               strings(rule, "requests")));
     }
-    return new AccessFile(Optional.ofNullable(root.get("tokens")).map(AccessFile::tokens), rules);
+    return new AccessFile(
+        Optional.ofNullable(root.get("tokens")).map(AccessFile::tokens),
+        strings(root, "tokenHashes"),
+        rules);
   }
 
-  /** Returns the hash by which a router reports the file in force: SHA-256 of the text, in hex. */
+  /** Returns SHA-256 of a token, or of the file that a router reports as in force, in hex. */
   public static String hash(String text) {
     return HexFormat.of().formatHex(Sha256.of(text));
   }
@@ -121,6 +139,7 @@ public record AccessFile(Optional<Tokens> tokens, List<Rule> rules) {
             .put("issuer", given.issuer())
             .put("audience", given.audience())
             .set("jwks", tree(given.jwks(), "tokens.jwks")));
+    tokenHashes.forEach(hash -> root.withArrayProperty("tokenHashes").add(hash));
     ArrayNode list = root.putArray("rules");
     for (Rule rule : rules) {
       ObjectNode entry = list.addObject();

@@ -12,9 +12,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The secret that a coordinator must present at the state transfer ports of a local protocol. Every
- * user of a host can connect to its loopback interface, but only the protocol's owner can read the
- * secret's file. Pods need no secret, because a pod has its own loopback interface.
+ * The secret that every connection must present at the peer, control and state transfer ports of a
+ * local protocol. Every user of a host can connect to its loopback interface, but only the
+ * protocol's owner can read the secret's file. Pods need no secret, because a pod has its own
+ * loopback interface.
  */
 public final class TransferSecret {
   /** The environment variable that names the secret's file to a node. */
@@ -86,12 +87,12 @@ public final class TransferSecret {
   }
 
   /** Returns the first line of a connection, with its line feed. */
-  byte[] line() {
+  public byte[] line() {
     return (TransferProtocol.SECRET + hex + "\n").getBytes(StandardCharsets.US_ASCII);
   }
 
   /** Compares a connection's first line in constant time. */
-  boolean matches(byte[] received) {
+  public boolean matches(byte[] received) {
     return MessageDigest.isEqual(line(), received);
   }
 }

@@ -1,29 +1,42 @@
 package dev.dedalus.admin.watch;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import dev.dedalus.admin.access.RandomToken;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/** Serves the status page and its snapshots to browsers on this host. */
+/**
+ * Serves the status page and its snapshots to browsers on this host. Every user of the host can
+ * connect, so all paths start with a secret that only the {@link #url} has.
+ */
 public final class StatusPageServer implements AutoCloseable {
+  private static final int FORBIDDEN = 403;
   private static final int METHOD_NOT_ALLOWED = 405;
   private static final int MISDIRECTED = 421;
 
+  private final String root = "/" + RandomToken.generate() + "/";
   private final StatusPage page;
-  private final HttpHandler data;
+  private final Handler data;
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
+  /** Answers the requests that a page sends. */
+  @FunctionalInterface
+  public interface Handler {
+    /** Answers a request for a path that is relative to the page. */
+    void handle(String path, HttpExchange exchange) throws IOException;
+  }
+
   /** Serves a page on loopback, and passes all other requests for this host to a handler. */
-  public StatusPageServer(int port, StatusPage page, HttpHandler data) throws IOException {
+  public StatusPageServer(int port, StatusPage page, Handler data) throws IOException {
     this.page = page;
     this.data = data;
     this.server =
@@ -44,38 +57,55 @@ public final class StatusPageServer implements AutoCloseable {
     return new StatusPageServer(
         port,
         StatusPage.load(),
-        exchange -> {
+        (path, exchange) -> {
           if (!exchange.getRequestMethod().equals("GET")) {
             send(exchange, METHOD_NOT_ALLOWED, "text/plain", "only GET is allowed\n");
-          } else if (exchange.getRequestURI().getPath().equals("/picture.json")) {
+          } else if (path.equals("picture.json")) {
             send(exchange, 200, "application/json", picture.get());
           } else {
-            send(exchange, 404, "text/plain", "not found: the paths are / and /picture.json\n");
+            send(
+                exchange,
+                404,
+                "text/plain",
+                "not found: the only path below the page is picture.json\n");
           }
         });
   }
 
   /** Where browsers find the page. */
   public String url() {
-    return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
+    return "http://127.0.0.1:" + server.getAddress().getPort() + root;
   }
 
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       page.headers().forEach(exchange.getResponseHeaders()::set);
+      String path = exchange.getRequestURI().getPath();
       if (!isForUs(exchange)) {
         send(
             exchange,
             MISDIRECTED,
             "text/plain",
             "this page is served only for the hosts 127.0.0.1 and localhost\n");
-      } else if (exchange.getRequestMethod().equals("GET")
-          && exchange.getRequestURI().getPath().equals("/")) {
+      } else if (!hasSecret(path)) {
+        send(
+            exchange,
+            FORBIDDEN,
+            "text/plain",
+            "open the whole link that the command has printed\n");
+      } else if (exchange.getRequestMethod().equals("GET") && path.length() == root.length()) {
         send(exchange, 200, "text/html", page.html());
       } else {
-        data.handle(exchange);
+        data.handle(path.substring(root.length()), exchange);
       }
     }
+  }
+
+  private boolean hasSecret(String path) {
+    return path.length() >= root.length()
+        && MessageDigest.isEqual(
+            root.getBytes(StandardCharsets.UTF_8),
+            path.substring(0, root.length()).getBytes(StandardCharsets.UTF_8));
   }
 
   /** Another site's name that leads to this machine would let that site read what is said here. */

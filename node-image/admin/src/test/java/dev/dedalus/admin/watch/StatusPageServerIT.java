@@ -1,6 +1,5 @@
 package dev.dedalus.admin.watch;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +8,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +33,10 @@ class StatusPageServerIT {
   }
 
   private String ask(String method, String path, String host) throws IOException {
+    return send(method, URI.create(server.url()).getPath() + path.substring(1), host);
+  }
+
+  private String send(String method, String path, String host) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port())) {
       String request =
           "%s %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n".formatted(method, path, host);
@@ -67,6 +71,12 @@ class StatusPageServerIT {
   @Test
   void aPortInUseIsTold() {
     assertThrows(IOException.class, () -> StatusPageServer.start(port(), () -> ""));
-    assertEquals("http://127.0.0.1:" + port() + "/", server.url());
+  }
+
+  @Test
+  void nothingIsServedWithoutTheSecretOfTheLink() throws IOException {
+    for (String path : List.of("/", "/picture.json", "/" + "0".repeat(32) + "/picture.json")) {
+      assertStatus(403, send("GET", path, "localhost"));
+    }
   }
 }

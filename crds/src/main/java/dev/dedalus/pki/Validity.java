@@ -1,4 +1,4 @@
-package dev.dedalus.operator.tls;
+package dev.dedalus.pki;
 
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -12,32 +12,32 @@ import java.util.List;
  *
  * @param start the time of issue, without the backdating
  */
-record Validity(Instant start, Instant end) {
+public record Validity(Instant start, Instant end) {
   /** Certificates are valid this long before they are issued, for hosts with a slow clock. */
-  static final Duration BACKDATING = Duration.ofHours(1);
+  public static final Duration BACKDATING = Duration.ofHours(1);
 
   /** An upper bound on the time until a kubelet delivers a changed Secret to a running pod. */
-  static final Duration DELIVERY = Duration.ofMinutes(5);
+  public static final Duration DELIVERY = Duration.ofMinutes(5);
 
   /** Returns a period in whole seconds, as a certificate records it. */
-  static Validity from(Instant now, Duration lifetime) {
+  public static Validity from(Instant now, Duration lifetime) {
     Instant start = now.truncatedTo(ChronoUnit.SECONDS);
     return new Validity(start, start.plus(lifetime));
   }
 
   /** Returns the period of a certificate that the operator has issued. */
-  static Validity ofOwn(X509Certificate certificate) {
+  public static Validity ofOwn(X509Certificate certificate) {
     return new Validity(
         certificate.getNotBefore().toInstant().plus(BACKDATING),
         certificate.getNotAfter().toInstant());
   }
 
-  Duration lifetime() {
+  public Duration lifetime() {
     return Duration.between(start, end);
   }
 
   /** A third of the lifetime before the end, or earlier if that leaves too little for delivery. */
-  Instant renewal() {
+  public Instant renewal() {
     Duration third = lifetime().dividedBy(3);
     Duration most = lifetime().minus(lifetime().dividedBy(6));
     Duration delivery = Collections.min(List.of(DELIVERY, most));
@@ -45,7 +45,7 @@ record Validity(Instant start, Instant end) {
   }
 
   /** The time after which a replacement no longer waits for pods or clients. */
-  Instant deadline() {
+  public Instant deadline() {
     return end.minus(lifetime().abs().dividedBy(12));
   }
 }

@@ -1,4 +1,4 @@
-package dev.dedalus.operator.tls;
+package dev.dedalus.pki;
 
 import dev.dedalus.admin.health.TlsStatus;
 import java.security.GeneralSecurityException;
@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A certificate chain, leaf first, with the private key of its leaf. */
-record Credential(List<X509Certificate> chain, PrivateKey key) {
-  static final String CERTIFICATE = "tls.crt";
-  static final String KEY = "tls.key";
+public record Credential(List<X509Certificate> chain, PrivateKey key) {
+  public static final String CERTIFICATE = "tls.crt";
+  public static final String KEY = "tls.key";
 
-  Credential {
+  public Credential {
     chain = List.copyOf(chain);
   }
 
@@ -24,7 +24,7 @@ record Credential(List<X509Certificate> chain, PrivateKey key) {
    *
    * @throws IllegalArgumentException if one is missing or invalid, or the two do not match
    */
-  static Credential parse(Map<String, String> data) {
+  public static Credential parse(Map<String, String> data) {
     List<X509Certificate> chain = PemText.certificates(data.getOrDefault(CERTIFICATE, ""));
     if (chain.isEmpty()) {
       throw new IllegalArgumentException("the certificate is missing");
@@ -54,16 +54,16 @@ record Credential(List<X509Certificate> chain, PrivateKey key) {
     }
   }
 
-  X509Certificate certificate() {
+  public X509Certificate certificate() {
     return chain.getFirst();
   }
 
-  String fingerprint() {
+  public String fingerprint() {
     return TlsStatus.Certificate.of(certificate()).fingerprint();
   }
 
   /** Returns the first of some CAs that has signed this chain, whatever the time. */
-  Optional<X509Certificate> signerAmong(List<X509Certificate> authorities) {
+  public Optional<X509Certificate> signerAmong(List<X509Certificate> authorities) {
     for (int i = 0; i < chain.size(); i++) {
       X509Certificate link = chain.get(i);
       if (i > 0 && !hasSigned(link, chain.get(i - 1))) {

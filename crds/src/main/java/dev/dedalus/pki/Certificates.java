@@ -1,4 +1,4 @@
-package dev.dedalus.operator.tls;
+package dev.dedalus.pki;
 
 import java.io.IOException;
 import java.math.BigInteger;
@@ -33,12 +33,12 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
 /** Issues P-256 certificates with the extensions that strict verification (RFC 5280) requires. */
-final class Certificates {
+public final class Certificates {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int SERIAL_BITS = 127;
 
   /** What a certificate may be used for. */
-  enum Purpose {
+  public enum Purpose {
     /** Both ends of a connection between pods. */
     PEER,
     /** Only the server's end of a client's connection. */
@@ -48,7 +48,7 @@ final class Certificates {
   private Certificates() {}
 
   /** Creates a CA. Its name is unique, so that verifiers can tell it from its predecessor. */
-  static Credential authority(String protocol, Validity validity) {
+  public static Credential authority(String protocol, Validity validity) {
     try {
       KeyPair pair = keyPair();
       X500Name name = name(protocol + " CA " + HexFormat.of().toHexDigits(RANDOM.nextLong()));
@@ -64,7 +64,7 @@ final class Certificates {
   }
 
   /** Issues a certificate with a new key, for DNS names and IP addresses. */
-  static Credential issue(
+  public static Credential issue(
       Credential authority, List<String> names, Purpose purpose, Validity validity) {
     KeyPurposeId[] usages =
         switch (purpose) {
@@ -93,7 +93,7 @@ final class Certificates {
   }
 
   /** Whether a certificate has exactly these names, in this order. */
-  static boolean hasNames(X509Certificate certificate, List<String> names) {
+  public static boolean hasNames(X509Certificate certificate, List<String> names) {
     byte[] value = certificate.getExtensionValue(Extension.subjectAlternativeName.getId());
     return value != null
         && GeneralNames.getInstance(ASN1OctetString.getInstance(value).getOctets())

@@ -1,4 +1,4 @@
-package dev.dedalus.operator.tls;
+package dev.dedalus.pki;
 
 import dev.dedalus.pem.Pem;
 import java.io.IOException;
@@ -15,11 +15,11 @@ import org.bouncycastle.util.io.pem.PemWriter;
  * Writes the PEM entries of Secrets, and reads them with {@link Pem}. Invalid text causes an
  * IllegalArgumentException that does not quote it.
  */
-final class PemText {
+public final class PemText {
   private PemText() {}
 
   /** Returns the certificates of a chain or a bundle, and none for an empty text. */
-  static List<X509Certificate> certificates(String text) {
+  public static List<X509Certificate> certificates(String text) {
     try {
       return text.isBlank() ? List.of() : Pem.certificates("its PEM text", text);
     } catch (IOException invalid) {
@@ -28,7 +28,7 @@ final class PemText {
   }
 
   /** Returns an unencrypted key in the PKCS#8, PKCS#1 or SEC1 format. */
-  static PrivateKey key(String text) {
+  public static PrivateKey key(String text) {
     try {
       return Pem.privateKey("its key entry", text);
     } catch (IOException invalid) {
@@ -36,7 +36,7 @@ final class PemText {
     }
   }
 
-  static String of(List<X509Certificate> certificates) {
+  public static String of(List<X509Certificate> certificates) {
     StringBuilder text = new StringBuilder();
     for (X509Certificate certificate : certificates) {
       try {
@@ -48,7 +48,7 @@ final class PemText {
     return text.toString();
   }
 
-  static String of(PrivateKey key) {
+  public static String of(PrivateKey key) {
     return block("PRIVATE KEY", key.getEncoded());
   }
 
