@@ -120,6 +120,17 @@
         <artifactId>java-diff-utils</artifactId>
         <version>${java-diff-utils.version}</version>
       </dependency>
+      <!-- The BOM of Quarkus would otherwise select other versions of these two than of bcpkix. -->
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcutil-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
