@@ -92,10 +92,11 @@ class Client:
         url = Path(directory, "uri").read_text().strip()
         token, authorities = Path(directory, "token"), Path(directory, "ca.crt")
         has_authorities = url.startswith("https:") and authorities.exists()
+        context = partial(ssl.create_default_context, cafile=authorities)
         return cls(
             url,
             timeout=timeout,
-            tls=partial(ssl.create_default_context, cafile=authorities) if has_authorities else None,
+            tls=context if has_authorities else None,
             token=token_file(token) if token.exists() else None,
             repeatable=repeatable,
         )

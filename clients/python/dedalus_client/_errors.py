@@ -42,7 +42,7 @@ class AttemptError(Exception):
         self.temporary = temporary
 
     @classmethod
-    def of_problem(cls, document: dict[str, Any]) -> "AttemptError":
+    def of_problem(cls, document: dict[str, Any]) -> AttemptError:
         problem = ProblemError(document)
         uncertain = problem.status >= 500 and problem.kind not in ("stopping", "quota")
         return cls(problem, uncertain=uncertain, temporary=problem.status in (429, 503, 504))

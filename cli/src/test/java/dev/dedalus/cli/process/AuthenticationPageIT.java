@@ -54,7 +54,7 @@ class AuthenticationPageIT {
 
   @BeforeEach
   void createFiles() throws Exception {
-    example("## Try it locally", "setup.sh", "", "sh", "-e");
+    example("## Access rules on one host", "setup.sh", "", "sh", "-e");
     Files.writeString(directory.resolve("kv.ded"), PROGRAM);
     TestIssuer issuer = TestIssuer.rsa("key");
     Instant expiry = Instant.now().plusSeconds(3_600);

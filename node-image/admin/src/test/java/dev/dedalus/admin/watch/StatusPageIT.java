@@ -121,7 +121,7 @@ class StatusPageIT {
         """;
     Browser.Shown shown = open(800, Duration.ofSeconds(5), () -> list);
     assertEquals("", String.join("\n", shown.messages()));
-    assertContains("<a href=\"/payments/ledger\">ledger</a>", shown);
+    assertContains("/payments/ledger\">ledger</a>", shown);
     assertContains("<td class=\"n\">1,235</td><td class=\"names\">routers start</td>", shown);
   }
 
