@@ -28,15 +28,7 @@ mkdir -p "$runtime/opt" "$runtime/etc" "$runtime/tmp"
 # Not compressed: layers are, and it starts faster so.
 "$java_home/bin/jlink" --module-path "$java_home/jmods" --add-modules "$modules" --strip-java-debug-attributes \
   --compress zip-0 --no-header-files --no-man-pages --output "$runtime/opt/java"
-
-# List only the security providers that this runtime has. The JDK searches the class path for a missing one at the
-# first TLS connection, and so verifies and loads Bouncy Castle, which takes seconds of CPU time.
-security=$runtime/opt/java/conf/security/java.security
-providers=$("$runtime/opt/java/bin/java" -XshowSettings:security:providers -version 2>&1 |
-  awk '/Provider name:/ { print "security.provider." (++count) "=" $3 }')
-grep -q '=SunJSSE$' <<<"$providers" || { echo "stage.sh: cannot list the runtime's security providers" >&2 && exit 1; }
-sed -i '/^security\.provider\./d' "$security"
-echo "$providers" >>"$security"
+"$(dirname "${BASH_SOURCE[0]}")/../trim-providers" "$runtime/opt/java"
 
 # The dynamic loader and all that ldd names, in the places that it names.
 find "$runtime/opt/java" -type f \( -name '*.so' -o -path '*/bin/*' \) -exec ldd {} + 2>/dev/null |
