@@ -91,7 +91,10 @@ final class DevCommand implements Callable<Integer> {
     signal.attend();
     try (LocalCredentials credentials =
             LocalCredentials.create(
-                ClientPortFiles.NONE, tokens.token(ClientPortFiles.NONE), Optional.empty());
+                running,
+                ClientPortFiles.NONE,
+                tokens.token(ClientPortFiles.NONE),
+                Optional.empty());
         DevSession session =
             new DevSession(
                 file,

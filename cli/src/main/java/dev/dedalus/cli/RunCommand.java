@@ -207,7 +207,7 @@ final class RunCommand implements Callable<Integer> {
             .filter(_ -> isClosed && needsTls && !plaintext && files.tls().isEmpty());
     // Claims the name first, so that a second command leaves the data of the first one alone.
     try (RunningProtocols.Claim claim = running.claim(prepared.get().inputs().name());
-        LocalCredentials credentials = LocalCredentials.create(files, token, encrypted)) {
+        LocalCredentials credentials = LocalCredentials.create(running, files, token, encrypted)) {
       return run(prepared.get(), address, credentials, prepareData(prepared.get()), claim);
     }
   }

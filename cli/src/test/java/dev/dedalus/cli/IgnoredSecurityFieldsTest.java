@@ -3,6 +3,7 @@ package dev.dedalus.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.cli.running.LocalCredentials;
+import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.manifest.ManifestReader;
 import dev.dedalus.router.access.ClientPortFiles;
@@ -11,9 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class IgnoredSecurityFieldsTest {
   private static final String PREFIX = "warning: dedalus run ignores ";
+
+  @TempDir private Path temporary = Path.of("");
 
   @Test
   void namesEachFieldAndItsLocalCounterpart() throws Exception {
@@ -39,7 +43,7 @@ class IgnoredSecurityFieldsTest {
         warnings(fields, "0.0.0.0", ClientPortFiles.NONE));
   }
 
-  private static List<String> warnings(String fields, String address, ClientPortFiles files)
+  private List<String> warnings(String fields, String address, ClientPortFiles files)
       throws Exception {
     String text =
         "{apiVersion: dedalus.dev/v1alpha1, kind: DedalusProtocol, metadata: {name: kv},"
@@ -47,7 +51,11 @@ class IgnoredSecurityFieldsTest {
     ProtocolSpec spec =
         ManifestReader.read("test", text).manifest().orElseThrow().protocol().spec();
     try (LocalCredentials local =
-        LocalCredentials.create(files, Optional.empty(), Optional.empty())) {
+        LocalCredentials.create(
+            new RunningProtocols(temporary.resolve("dedalus")),
+            files,
+            Optional.empty(),
+            Optional.empty())) {
       return IgnoredSecurityFields.warnings(spec, InetAddress.ofLiteral(address), local);
     }
   }

@@ -11,7 +11,6 @@ import dev.dedalus.pki.PemText;
 import dev.dedalus.pki.Validity;
 import dev.dedalus.router.access.ClientPortFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.URI;
@@ -27,8 +26,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The token and the certificate of one local run. The routers' files are in a temporary directory
- * that only the user can enter.
+ * The token and the certificate of one local run. The routers' files are in the runtime directory,
+ * which only the user can enter.
  */
 public final class LocalCredentials implements AutoCloseable {
   /** The file of a binding with the token as an HTTP header, for {@code curl -H @FILE}. */
@@ -37,18 +36,20 @@ public final class LocalCredentials implements AutoCloseable {
   /** The keys are deleted when the run ends, and nothing renews them before. */
   private static final Duration LIFETIME = Duration.ofDays(3_650);
 
-  private final TemporaryDirectory directory;
+  private final RunningProtocols running;
+  private final Path directory;
   private final Optional<String> token;
   private final Optional<String> authority;
   private final ClientPortFiles files;
 
   private LocalCredentials(
-      TemporaryDirectory directory,
+      RunningProtocols running,
       ClientPortFiles given,
       Optional<String> token,
       Optional<InetAddress> encrypted)
-      throws IOException {
-    this.directory = directory;
+      throws IOException, CommandException {
+    this.running = running;
+    this.directory = running.createKeyDirectory();
     this.token = token;
     Optional<Path> access = given.access();
     if (token.isPresent()) {
@@ -81,17 +82,20 @@ public final class LocalCredentials implements AutoCloseable {
    * @param encrypted the address of the routers, if they need a generated certificate
    */
   public static LocalCredentials create(
-      ClientPortFiles given, Optional<String> token, Optional<InetAddress> encrypted)
+      RunningProtocols running,
+      ClientPortFiles given,
+      Optional<String> token,
+      Optional<InetAddress> encrypted)
       throws CommandException {
     try {
-      return new LocalCredentials(TemporaryDirectory.create(), given, token, encrypted);
+      return new LocalCredentials(running, given, token, encrypted);
     } catch (IOException failed) {
       throw CommandException.failed("cannot create the credentials: " + Causes.describe(failed));
     }
   }
 
   private Path write(String name, String text) throws IOException {
-    return Files.writeString(directory.path().resolve(name), text);
+    return Files.writeString(directory.resolve(name), text);
   }
 
   /** Returns the names and addresses by which clients can reach routers at an address. */
@@ -129,7 +133,7 @@ public final class LocalCredentials implements AutoCloseable {
   public ClientSecurity client() {
     ClientSecurity security =
         authority.isPresent()
-            ? ClientSecurity.tls(directory.path().resolve(Binding.CA_FILE))
+            ? ClientSecurity.tls(directory.resolve(Binding.CA_FILE))
             : ClientSecurity.NONE;
     return token.map(text -> security.withTokens(() -> text)).orElse(security);
   }
@@ -160,10 +164,6 @@ public final class LocalCredentials implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      directory.close();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    running.deleteKeys(ProcessHandle.current().pid());
   }
 }

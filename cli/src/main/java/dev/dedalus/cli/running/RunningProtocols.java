@@ -70,6 +70,7 @@ public final class RunningProtocols {
       return Optional.empty();
     }
     if (found.isEmpty() || !found.get().isAlive()) {
+      found.ifPresent(killed -> deleteKeys(killed.process()));
       delete(name);
       return Optional.empty();
     }
@@ -166,6 +167,30 @@ public final class RunningProtocols {
     } catch (IOException e) {
       throw CommandException.failed("cannot write to " + folder + ": " + Causes.describe(e));
     }
+  }
+
+  /** Creates the directory for this process's keys. If it is killed, {@link #find} deletes them. */
+  Path createKeyDirectory() throws IOException, CommandException {
+    makeFolder();
+    Path keys = keys(ProcessHandle.current().pid());
+    new TemporaryDirectory(keys).close();
+    Files.createDirectory(keys, OWNER_ONLY);
+    requireTrustedOwner(Files.getOwner(keys));
+    return keys;
+  }
+
+  /** Deletes the keys of a process. */
+  void deleteKeys(long process) {
+    try {
+      new TemporaryDirectory(keys(process)).close();
+      Files.deleteIfExists(folder);
+    } catch (IOException _) {
+      // Others use the folder, and leftover keys are valid for no later run.
+    }
+  }
+
+  private Path keys(long process) {
+    return folder.resolve(".keys-" + process);
   }
 
   /** Writes what is to become the file of a name. */

@@ -11,6 +11,7 @@ import dev.dedalus.transport.address.AddressFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +39,12 @@ class CrossedDeploymentsIT {
     try (Running a = Running.start(first, "--base", "--data", data.toString(), STORE);
         Running b =
             Running.start(second, "--base", "--data", work.resolve("b").toString(), STORE)) {
+      shareSecret(a, b);
       call(a, "put", "value=tea", "ttl=0");
       call(b, "put", "value=jam", "ttl=0");
 
       cross(a, b);
-      a.kill(SERVER);
+      a.signal("KILL", List.of(SERVER));
 
       for (String name : List.of("server-0-0", "server-1-0")) {
         a.command().await(() -> mismatches(a, name) > 0, "the refusal of " + name);
@@ -69,6 +71,16 @@ class CrossedDeploymentsIT {
       assertTrue(refused.errors().contains(expected), refused.errors());
     }
     assertEquals(before, contents(volume));
+  }
+
+  /** Pods have no secret, so only their identity keeps two deployments apart. */
+  private static void shareSecret(Running own, Running other) throws Exception {
+    Files.copy(other.secretFile(), own.secretFile(), StandardCopyOption.REPLACE_EXISTING);
+    for (JsonNode member : own.description().path("processes")) {
+      String name = member.path("name").asText();
+      own.kill(name);
+      assertTrue(own.awaitAgain(name, 1, "will not be restarted").isPresent(), name);
+    }
   }
 
   private static void cross(Running own, Running other) throws IOException {

@@ -3,6 +3,7 @@ package dev.dedalus.cli.process;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.cli.Outcome;
+import dev.dedalus.cli.running.RunningProtocols;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,6 +60,17 @@ record Running(CliProcess command, Path temporary, JsonNode description) impleme
       }
     }
     throw new AssertionError(name + " is not in " + description);
+  }
+
+  /** The file with the secret of the peer and state transfer ports. */
+  Path secretFile() {
+    return new RunningProtocols(temporary.resolve("dedalus"))
+        .find(description.path("protocol").asText())
+        .orElseThrow()
+        .reach()
+        .plan()
+        .orElseThrow()
+        .resolveSibling("transfer.secret");
   }
 
   /** The processes of all nodes and routers. */

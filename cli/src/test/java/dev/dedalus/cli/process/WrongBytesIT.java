@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.cli.Outcome;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,9 +34,10 @@ class WrongBytesIT {
       running
           .command()
           .await(() -> count(running, "router-0", "dedalus_client_malformed_total") == 2, "2");
+      String secret = "secret " + Files.readString(running.secretFile());
       for (String node : List.of("leader-0-0", "participant-0-0", "router-0")) {
         for (String wrong : NO_FRAMES) {
-          var _ = Running.sendBytes(running.member(node).path("port").asInt(), wrong);
+          var _ = Running.sendBytes(running.member(node).path("port").asInt(), secret + wrong);
         }
         running
             .command()
