@@ -70,7 +70,11 @@ public final class RunningProtocols {
       return Optional.empty();
     }
     if (found.isEmpty() || !found.get().isAlive()) {
-      found.ifPresent(killed -> deleteKeys(killed.process()));
+      // A later process with the same id has replaced those keys with its own.
+      found
+          .map(RunningProtocol::process)
+          .filter(id -> ProcessHandle.of(id).isEmpty())
+          .ifPresent(this::deleteKeys);
       delete(name);
       return Optional.empty();
     }
