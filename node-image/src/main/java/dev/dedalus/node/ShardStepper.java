@@ -245,6 +245,7 @@ final class ShardStepper implements ShardState {
     return end;
   }
 
+  @SuppressWarnings("MixedMutabilityReturnType") // a wrapper would slow down every step
   private List<Fact> take(long now) {
     boolean isDue = isDue(barriers.dueBy(now));
     int covered = barriers.facts(waiting.size());

@@ -6,6 +6,7 @@ import dev.dedalus.transport.deployment.DeploymentCheck;
 import dev.dedalus.transport.tls.PeerNames;
 import io.netty.channel.ChannelHandler;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The parts of a {@link PeerNetwork} that concern only routers. Used by the network's thread. */
@@ -72,7 +73,7 @@ public final class RouterChannels {
       }
     }
     others.removeIf(peer -> peer.equals(home) || (peer.link().isBroken() && !peer.hasConnected()));
-    return others;
+    return Collections.unmodifiableList(others);
   }
 
   /**

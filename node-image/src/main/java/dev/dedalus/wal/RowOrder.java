@@ -42,16 +42,16 @@ final class RowOrder {
    * @param depth the length of the rows' common prefix; negative if their relations may differ
    */
   private void sort(int from, int to, int depth) {
+    if (to - from <= FEW) {
+      insert(from, to);
+      return;
+    }
     int equal = depth;
-    while (to - from > FEW) {
+    do {
       order(from, to, equal);
       equal += AT_ONCE;
-      if (keys[from] >>> Integer.SIZE != keys[to - 1] >>> Integer.SIZE) {
-        sortEqual(from, to, equal);
-        return;
-      }
-    }
-    insert(from, to);
+    } while (keys[from] >>> Integer.SIZE == keys[to - 1] >>> Integer.SIZE);
+    sortEqual(from, to, equal);
   }
 
   private void order(int from, int to, int depth) {

@@ -9,6 +9,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +79,7 @@ final class PlacementPool {
     List<Placement> own =
         service instanceof ShardedService ? splitting(choice) : alternating(choice);
     if (larger.isEmpty()) {
-      return own;
+      return Collections.unmodifiableList(own);
     }
     int parity = choice.nextInt(2);
     List<Placement> mixed = new ArrayList<>(own);
@@ -89,7 +90,7 @@ final class PlacementPool {
               ? larger.get().sharded(own.get(i).shards(), choice)
               : larger.get().any(choice));
     }
-    return mixed;
+    return Collections.unmodifiableList(mixed);
   }
 
   /**

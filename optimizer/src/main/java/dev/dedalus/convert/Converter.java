@@ -3,6 +3,7 @@ package dev.dedalus.convert;
 import dev.dedalus.syntax.Span;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -71,7 +72,7 @@ public final class Converter {
         statements.add(statement);
       }
     }
-    return statements;
+    return Collections.unmodifiableList(statements);
   }
 
   private List<Statement> included(ForeignText from, Statement.Include include) {

@@ -4,6 +4,7 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Term;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,7 +60,7 @@ final class MollyRelations {
         }
       }
     }
-    return needed;
+    return Collections.unmodifiableSet(needed);
   }
 
   /**

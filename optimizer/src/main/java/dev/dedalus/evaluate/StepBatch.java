@@ -45,6 +45,7 @@ public record StepBatch(List<Entry> entries) {
   }
 
   /** The changes by tick. */
+  @SuppressWarnings("MixedMutabilityReturnType") // a wrapper would slow down every step
   SortedMap<Integer, Collection<RowChange>> changes() {
     if (entries.isEmpty()) {
       return Collections.emptySortedMap();

@@ -19,6 +19,7 @@ import dev.dedalus.value.Row;
 import dev.dedalus.value.Sha256;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ record ServiceTable(String init, String deadline, long defaultDeadline, List<Sou
                 sources));
       }
     }
-    return tables;
+    return Collections.unmodifiableMap(tables);
   }
 
   private static String initHash(Relation table) {

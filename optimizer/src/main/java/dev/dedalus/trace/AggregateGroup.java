@@ -9,6 +9,7 @@ import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.IntValue;
 import dev.dedalus.value.Value.SetValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ record AggregateGroup(List<Term> columns, List<Solution> members) {
   List<Solution> witnesses(Row row) {
     List<Solution> witnesses = new ArrayList<>();
     if (members.isEmpty()) {
-      return witnesses;
+      return Collections.unmodifiableList(witnesses);
     }
     for (int column = 0; column < columns.size(); column++) {
       if (columns.get(column) instanceof Aggregate aggregate) {
@@ -50,7 +51,7 @@ record AggregateGroup(List<Term> columns, List<Solution> members) {
         witnesses.addAll(winner.map(List::of).orElse(members));
       }
     }
-    return witnesses;
+    return Collections.unmodifiableList(witnesses);
   }
 
   private Optional<Solution> winner(Aggregate aggregate) {

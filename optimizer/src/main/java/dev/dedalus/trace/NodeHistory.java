@@ -11,6 +11,7 @@ import dev.dedalus.trace.TraceEvent.Tick;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -222,7 +223,7 @@ final class NodeHistory {
     List<Match> found = new ArrayList<>();
     try {
       rules.search(kind, fact, rows, derivations.newSearch(), found::add);
-      return found;
+      return Collections.unmodifiableList(found);
     } catch (DerivationList.SearchLimitException exceeded) {
       return List.of();
     }

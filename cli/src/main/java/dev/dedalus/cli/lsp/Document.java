@@ -20,6 +20,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -267,7 +268,7 @@ final class Document {
                       Printer.print(column.type()),
                       typedSoFar)));
     }
-    return items;
+    return Collections.unmodifiableList(items);
   }
 
   private static CompletionItem item(

@@ -57,7 +57,7 @@ final class BatchClient implements AutoCloseable {
       while (lines.hasNextValue()) {
         statuses.add(lines.nextValue().required("status").asText());
       }
-      return statuses;
+      return Collections.unmodifiableList(statuses);
     } catch (IOException broken) {
       return List.of("0");
     }

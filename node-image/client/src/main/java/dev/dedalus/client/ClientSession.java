@@ -289,7 +289,7 @@ final class ClientSession {
     later(
         TimeUnit.NANOSECONDS.toMillis(pauseNanos),
         () -> {
-          var unused = address.next().thenAcceptAsync(this::attempt, loop);
+          var _ = address.next().thenAcceptAsync(this::attempt, loop);
         });
   }
 
@@ -303,7 +303,7 @@ final class ClientSession {
     later(
         ATTEMPT_MILLIS_MAX,
         () -> opening.completeExceptionally(new TimeoutException("no router answered")));
-    var unused =
+    var _ =
         opening.whenComplete((link, failure) -> {
           if (failure == null) {
             next.opened(link);
@@ -316,7 +316,7 @@ final class ClientSession {
 
   private void later(long millis, Runnable action) {
     if (!loop.isShuttingDown()) {
-      var unused = loop.schedule(action, millis, TimeUnit.MILLISECONDS);
+      var _ = loop.schedule(action, millis, TimeUnit.MILLISECONDS);
     }
   }
 

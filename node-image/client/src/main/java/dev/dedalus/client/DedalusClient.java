@@ -82,7 +82,7 @@ public final class DedalusClient implements AutoCloseable {
       session.open(router).join();
       return new DedalusClient(group, loop, session);
     } catch (CompletionException e) {
-      var unused = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+      var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
       if (e.getCause() instanceof RequestException refused) {
         throw refused;
       }

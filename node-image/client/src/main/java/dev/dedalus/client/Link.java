@@ -126,7 +126,7 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
                 "cannot connect to a router at " + router + ": " + done.cause().getMessage()));
       }
     });
-    var unused =
+    var _ =
         link.opening.whenComplete((opened, failure) -> {
           if (failure != null && !(failure instanceof RequestException)) {
             // The caller has cancelled the attempt, or has let it time out.
@@ -216,7 +216,7 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
   public void close() {
     ChannelHandlerContext ctx = context;
     if (ctx != null) {
-      var unused = ctx.close();
+      var _ = ctx.close();
     }
   }
 
@@ -225,7 +225,7 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
     context = ctx;
     ByteBuf out = ctx.alloc().ioBuffer();
     open.write(out);
-    var unused = ctx.writeAndFlush(out);
+    var _ = ctx.writeAndFlush(out);
   }
 
   @Override
@@ -247,7 +247,7 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
         if (read.offersRetire()) {
           ByteBuf out = ctx.alloc().ioBuffer();
           Retire.write(out);
-          var unused = ctx.writeAndFlush(out);
+          var _ = ctx.writeAndFlush(out);
         }
         opening.complete(this);
       }
@@ -308,7 +308,7 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
               ? "TLS failed: " + TlsFailures.describe(tls)
               : "the connection failed: " + cause.getMessage();
     }
-    var unused = ctx.close();
+    var _ = ctx.close();
   }
 
   private void write(ChannelHandlerContext ctx) {
@@ -317,7 +317,7 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
         staged.release();
       } else {
         batch.end(low);
-        var unused = ctx.write(staged);
+        var _ = ctx.write(staged);
       }
       batch = null;
       staged = null;

@@ -87,6 +87,6 @@ final class TokenRenewal extends ChannelInboundHandlerAdapter {
   private void write(ChannelHandlerContext ctx) {
     ByteBuf out = ctx.alloc().ioBuffer();
     Authenticate.write(out, presented);
-    var unused = ctx.write(out);
+    var _ = ctx.write(out);
   }
 }

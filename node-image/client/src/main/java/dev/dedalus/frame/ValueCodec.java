@@ -226,7 +226,7 @@ public sealed interface ValueCodec {
 
     @Override
     public void pass(WireInput in) throws MalformedFrameException {
-      var unused = node(in);
+      var _ = node(in);
     }
 
     @Override

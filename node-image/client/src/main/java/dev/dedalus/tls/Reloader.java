@@ -124,8 +124,7 @@ public final class Reloader<T> implements AutoCloseable {
             warn.accept("internal error while reloading " + name + ": " + internal);
           }
         };
-    var unused =
-        poller.scheduleWithFixedDelay(task, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = poller.scheduleWithFixedDelay(task, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Reads the files once, and applies them if they have changed and are stable and valid. */

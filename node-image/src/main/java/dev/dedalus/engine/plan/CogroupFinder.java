@@ -9,6 +9,7 @@ import dev.dedalus.evaluate.ir.PlainRule;
 import dev.dedalus.evaluate.ir.RuleSet.AggregateRule;
 import dev.dedalus.syntax.Term;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +76,7 @@ final class CogroupFinder {
             });
       }
     }
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   /** Excludes the stores that other operators read or maintain. */
@@ -150,7 +151,7 @@ final class CogroupFinder {
       Map<Integer, Integer> columns = new HashMap<>();
       columns.put(seed, column);
       if (propagateKey(inside, columns)) {
-        return columns;
+        return Collections.unmodifiableMap(columns);
       }
     }
     return Map.of();

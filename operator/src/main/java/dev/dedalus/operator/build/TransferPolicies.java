@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,7 +41,7 @@ final class TransferPolicies {
       policies.add(ingress(blueprint, "restore", jobs, nodes(blueprint)));
       policies.add(egress(blueprint, "restore", nodes(blueprint), jobs));
     }
-    return policies;
+    return Collections.unmodifiableList(policies);
   }
 
   /** Lets the new nodes of a migration connect to the old nodes. */

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,7 @@ record DiskReports(List<Claim> claims, List<Pod> pods, PodAnswers answers, Volum
                 pod.flatMap(answers::current).flatMap(PodAnswer::storage)));
       }
     }
-    return disks;
+    return Collections.unmodifiableList(disks);
   }
 
   /** Whether a node was asked since its readiness changed. Otherwise its silence means nothing. */

@@ -8,6 +8,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.replicated.ExpansionProof;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -74,7 +75,7 @@ public final class CandidateEdits {
       SplitChannels.of(start, component).ifPresent(found::add);
     }
     CountsAtLeast.of(start, component).ifPresent(found::add);
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   /** Lists the edits that make one value the key of the whole component. */

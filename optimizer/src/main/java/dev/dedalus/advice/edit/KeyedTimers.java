@@ -7,6 +7,7 @@ import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -132,7 +133,7 @@ final class KeyedTimers {
     if (declared.isEmpty() || unkeyed.contains(timer.name())) {
       declared.addFirst(timer);
     }
-    return declared;
+    return Collections.unmodifiableList(declared);
   }
 
   private Declaration reader(Declaration statement) {

@@ -48,6 +48,7 @@ final class BatchCodec {
   }
 
   /** Returns at least one chunk. */
+  @SuppressWarnings("MixedMutabilityReturnType") // a wrapper would slow down every step
   List<BytesValue> encode(List<Entry> entries) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);

@@ -12,6 +12,7 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Printer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ public record ExplainedStep(
       keys.subList(0, keys.size() - 1).forEach(key -> words.add(key + ","));
       words.add(keys.getLast());
     }
-    return words;
+    return Collections.unmodifiableList(words);
   }
 
   /** Keys of what arrives; those of what is derived follow from them. */

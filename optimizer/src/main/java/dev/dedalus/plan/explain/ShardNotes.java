@@ -6,6 +6,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.replicated.ExpansionProof;
 import dev.dedalus.semantics.replicated.ShardKeySearch;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +41,7 @@ public final class ShardNotes {
             "Outside the library, an unproved declaration also needs spec.plan.assumeIndependentKeys.");
       }
     }
-    return notes;
+    return Collections.unmodifiableList(notes);
   }
 
   /** Returns why a program with {@code sharded by} may run as several shards. */

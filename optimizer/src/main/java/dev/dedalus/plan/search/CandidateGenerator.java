@@ -16,6 +16,7 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -177,7 +178,7 @@ final class CandidateGenerator {
     // Keyed gates are selected separately, so that they cannot displace a cheaper gate.
     List<SearchState> found = new ArrayList<>(measured(from, part, others));
     found.addAll(measured(from, part, upstream(GatedSuffix.KEYED, from, part)));
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   /** Moves few rules before a gate, such that the rest of the part can be partitioned. */

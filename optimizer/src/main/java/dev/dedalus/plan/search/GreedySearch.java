@@ -4,6 +4,7 @@ import dev.dedalus.cost.WaterFilling.Group;
 import dev.dedalus.placement.Part;
 import dev.dedalus.rewrite.Step;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -157,7 +158,7 @@ final class GreedySearch {
     }
     busy.removeIf(part -> isBeforeKeyedGate(structure, part));
     if (structure.isSplittable(busy.getFirst().name())) {
-      return busy;
+      return Collections.unmodifiableList(busy);
     }
     List<Part> bottlenecks = busiest(structure, sizing, Sizing.AS_BUSY);
     return busy.stream()

@@ -12,6 +12,7 @@ import dev.dedalus.syntax.Suggestion;
 import dev.dedalus.syntax.TestProperties;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,7 @@ public final class TestVariants {
           .map(one -> program.durable() ? one : one.ephemeral())
           .ifPresent(variants::add);
     }
-    return variants;
+    return Collections.unmodifiableList(variants);
   }
 
   private static Map<String, Value> values(

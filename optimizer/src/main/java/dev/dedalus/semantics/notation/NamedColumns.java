@@ -12,6 +12,7 @@ import dev.dedalus.syntax.Suggestion;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.DeclaredType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -204,7 +205,7 @@ record NamedColumns(Scope scope, boolean isService) {
                   "column `%s` of `%s` has no value".formatted(name, literal.relation()),
                   "add `" + name + ": VALUE`"));
     }
-    return terms;
+    return Collections.unmodifiableList(terms);
   }
 
   /** Reports the given names that are not known, and returns whether there are none. */

@@ -12,6 +12,7 @@ import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Value;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -109,7 +110,7 @@ final class FailedOperations {
       }
     });
     failed.forEach(row -> origins.putIfAbsent(row.fault().orElseThrow(), rule));
-    return failed;
+    return Collections.unmodifiableList(failed);
   }
 
   private static BigInteger total(Set<Value> operands) {

@@ -3,6 +3,7 @@ package dev.dedalus.admin.watch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -52,7 +53,7 @@ public record ShardLoad(
       State state = stalled ? State.STALLED : hot ? State.HOT : State.NORMAL;
       loads.add(new ShardLoad(i, state, requests[i], replies[i], Math.round(now[i])));
     }
-    return loads;
+    return Collections.unmodifiableList(loads);
   }
 
   private static double[] sum(
