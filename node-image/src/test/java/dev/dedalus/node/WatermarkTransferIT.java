@@ -226,6 +226,10 @@ class WatermarkTransferIT {
   }
 
   private void assertMerged(Plan plan, LoopbackNodes nodes) throws Exception {
+    // The first step merges the rows, and these nodes are ready before it.
+    for (PhysicalNode node : first(plan)) {
+      nodes.awaitRows(node, "highest", 5);
+    }
     BackupFile backup = backup(plan, nodes);
     for (Set<Row> own : rows(backup, plan, "highest")) {
       assertEquals("[(0, 0), (1, 20), (2, 30), (3, 31), (4, 32)]", own.toString());
