@@ -89,7 +89,9 @@ class AuthenticationPageIT {
       assertEquals(
           "2 of 2 rows: 2 stored, 0 rejected\n",
           call("--token-file @token " + store.url() + " put --from @rows.csv").out());
-      assertFails(3, "may require TLS", store.call("kv", "get", "hello"));
+      assertFails(3, "not issued by a trusted CA", store.call("kv", "get", "hello"));
+      String plaintext = store.url().replace("https:", "http:");
+      assertFails(3, "may require TLS", store.call(plaintext, "get", "hello"));
     }
   }
 
