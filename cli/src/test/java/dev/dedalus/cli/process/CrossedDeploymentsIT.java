@@ -76,9 +76,11 @@ class CrossedDeploymentsIT {
   /** Pods have no secret, so only their identity keeps two deployments apart. */
   private static void shareSecret(Running own, Running other) throws Exception {
     Files.copy(other.secretFile(), own.secretFile(), StandardCopyOption.REPLACE_EXISTING);
-    for (JsonNode member : own.description().path("processes")) {
-      String name = member.path("name").asText();
+    List<String> names = own.description().path("processes").findValuesAsText("name");
+    for (String name : names) {
       own.kill(name);
+    }
+    for (String name : names) {
       assertTrue(own.awaitAgain(name, 1, "will not be restarted").isPresent(), name);
     }
   }
