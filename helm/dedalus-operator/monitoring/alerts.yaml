@@ -160,7 +160,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.namespace }}/{{ $labels.protocol }} cannot follow the operator's upgrade ({{ $labels.reason }}). Its condition UpToDate names the step."
-      runbook_url: "docs/operate/upgrades.md#watch-an-upgrade"
+      runbook_url: "docs/operate/troubleshooting.md#an-upgrade-does-not-finish"
 
   - alert: DedalusBackupOld
     # The timestamp is 0 before the first backup, which is late once one has failed or the protocol is 26 hours old.

@@ -81,7 +81,7 @@ class PrometheusIT {
       fixture.stopOperator();
       try (var operator = OperatorProcess.start(cluster.kubeconfig(), NAMESPACE, 128, variables)) {
         int operatorPort = operator.port();
-        fixture.apply(NAME, "{" + SPEC + ", " + BACKUP + "}");
+        fixture.apply(NAME, "{" + SPEC + ", " + ShardedStore.ASSUMED + ", " + BACKUP + "}");
         fixture.makeReady(NAME);
         recordBackup(cluster);
         assertPoliciesAdmitPrometheus(fixture);
