@@ -1,5 +1,6 @@
 package dev.dedalus.cli.process;
 
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.cli.local.LocalCluster;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
@@ -29,6 +30,7 @@ import java.util.concurrent.Executors;
  */
 public final class PartitionedNetwork implements AutoCloseable {
   private static final int BODY_LENGTH_OFFSET = 8;
+  private static final int SECRET_BYTES = TransferSecret.random().line().length;
 
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory());
@@ -84,14 +86,17 @@ public final class PartitionedNetwork implements AutoCloseable {
     }
   }
 
-  /** The first frame of a connection names the plan and then the sender. */
+  /** The first frame, which follows the secret, names the plan and then the sender. */
   private void relay(Socket incoming, String to, int port) {
     try (incoming) {
-      ByteBuf first = readFrame(new DataInputStream(incoming.getInputStream()));
+      DataInputStream in = new DataInputStream(incoming.getInputStream());
+      byte[] secret = in.readNBytes(SECRET_BYTES);
+      ByteBuf first = readFrame(in);
       var _ = WireText.read(first.skipBytes(FrameLayout.HEADER_BYTES));
       String from = WireText.read(first);
       awaitLink(from, to);
       Socket outgoing = new Socket(InetAddress.getLoopbackAddress(), port);
+      outgoing.getOutputStream().write(secret);
       outgoing.getOutputStream().write(first.array());
       threads.execute(() -> copy(outgoing, incoming, to, from));
       copy(incoming, outgoing, from, to);
