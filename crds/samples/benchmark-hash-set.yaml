@@ -8,5 +8,3 @@ spec:
   workload: {transport: Binary, requests: [{name: put, share: 1.0, payloadBytes: 16}]}
   goals: {maxPods: 9}
   durability: {mode: Ephemeral}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

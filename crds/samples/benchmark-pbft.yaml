@@ -8,5 +8,3 @@ spec:
   workload: {transport: Binary, requests: [{name: order, share: 1.0, payloadBytes: 16}]}
   goals: {maxPods: 10}
   durability: {mode: Ephemeral}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

@@ -8,7 +8,6 @@ spec:
   program: {library: kv}
   workload: {transport: Binary}
   goals: {maxPods: 10}
-  access: {from: [{podSelector: {}}]}
   backup:
     schedule: "0 3 * * *"
     destination:

@@ -1,4 +1,4 @@
-# A key-value store that only named callers can use, and only over TLS (docs/operate/tls.md).
+# A key-value store that only named callers can use (docs/operate/authentication.md#access-rules).
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: kv-secure}
@@ -9,9 +9,8 @@ spec:
     # Only pods of the namespace "shop" can connect.
     from:
       - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}
-    # Clients trust the CAs in the ConfigMap kv-secure-ca.
-    tls: {}
-    # Callers send a ServiceAccount token with the audience dedalus:NAMESPACE/kv-secure.
+    # Callers send a ServiceAccount token with the audience dedalus:NAMESPACE/kv-secure,
+    # and trust the CAs in the ConfigMap kv-secure-ca.
     rules:
       - {serviceAccounts: [shop/web], requests: ["*"]}
       - {serviceAccounts: [shop/reports], requests: [get]}

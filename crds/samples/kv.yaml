@@ -12,5 +12,3 @@ spec:
       - {name: get, share: 0.5, payloadBytes: 16}
   # Eight nodes and two routers. From 12 pods on, the store is sharded (see kv-sharded.yaml).
   goals: {maxPods: 10}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

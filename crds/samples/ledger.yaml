@@ -126,5 +126,3 @@ spec:
       }
   workload: {transport: Binary}
   goals: {maxPods: 4}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

@@ -12,5 +12,3 @@ spec:
       - {name: renew, share: 0.2}
       - {name: release, share: 0.4}
   goals: {maxPods: 12}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

@@ -11,5 +11,3 @@ spec:
       - {name: append, share: 0.5, payloadBytes: 64}
       - {name: read, share: 0.5}
   goals: {maxPods: 12}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

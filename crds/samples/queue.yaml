@@ -13,5 +13,3 @@ spec:
       - {name: ack, share: 0.3}
   # Three servers and two routers. With more pods, the queues are divided into shards.
   goals: {maxPods: 5}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

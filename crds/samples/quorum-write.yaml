@@ -11,5 +11,3 @@ spec:
       - {name: put, share: 0.5, payloadBytes: 16}
       - {name: get, share: 0.5, payloadBytes: 16}
   goals: {maxPods: 8}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

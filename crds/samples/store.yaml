@@ -12,5 +12,3 @@ spec:
       - {name: get, share: 0.5, payloadBytes: 16}
   # Three servers and two routers. With more pods, the buckets are divided into shards.
   goals: {maxPods: 5}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

@@ -21,5 +21,3 @@ spec:
       }
   workload: {transport: Binary}
   goals: {maxPods: 8}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

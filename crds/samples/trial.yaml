@@ -24,5 +24,3 @@ spec:
   goals: {maxPods: 4}
   # Without this line, each server needs its own host. Remove it before you store valuable data.
   allowSharedHosts: true
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

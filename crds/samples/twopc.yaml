@@ -14,5 +14,3 @@ spec:
       - {name: transfer, share: 0.4, payloadBytes: 8}
       - {name: balance, share: 0.2, payloadBytes: 8}
   goals: {maxPods: 10}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

@@ -70,5 +70,3 @@ spec:
       }
   workload: {transport: Http}
   goals: {maxPods: 4}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

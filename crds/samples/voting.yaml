@@ -8,5 +8,3 @@ spec:
   workload: {transport: Binary, requests: [{name: command, share: 1.0, payloadBytes: 16}]}
   goals: {maxPods: 26, entry: Routers}
   durability: {mode: Ephemeral}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

@@ -22,8 +22,7 @@ imagePullSecrets: []
 # permissions only in the listed namespaces.
 watchNamespaces: []
 
-# If true, the operator starts no protocol that admits every pod of the cluster, and applies no change that would open a
-# protocol. Protocols that already run open are not affected.
+# If true, the operator refuses spec.access.anonymous. Protocols that already serve anonymous clients are not affected.
 refuseOpenProtocols: false
 
 # OpenShift uses another DNS port, and assigns user IDs from the namespace's range. auto detects the platform from the

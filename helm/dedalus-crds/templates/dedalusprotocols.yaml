@@ -57,7 +57,7 @@ spec:
             spec:
               properties:
                 access:
-                  description: "How clients reach the protocol: the Service, the routers and CORS."
+                  description: "How clients reach the protocol: their credentials, the Service, the routers and CORS."
                   properties:
                     allowedOrigins:
                       description: "The origins whose web pages may send requests to the routers (CORS), such as `https://app.example.com`. The single entry `*` allows every origin. The list restricts only browsers."
@@ -67,12 +67,15 @@ spec:
                         type: string
                       maxItems: 32
                       type: array
+                    anonymous:
+                      description: "If true, every client that can connect may read and change the data, without credentials. The binding still works, so clients can move to it one by one. A change restarts no pod."
+                      type: boolean
                     audience:
                       description: "The audience that ServiceAccount tokens must have. The default is `dedalus:NAMESPACE/NAME`. Do not use the audience of the API server or of another service, because the routers could then reuse the tokens there."
                       pattern: "^(?:[!-~]{1,253})$"
                       type: string
                     from:
-                      description: "The sources that may connect to the routers, in the form of a NetworkPolicy's `from`. If omitted, every source may connect, even under a default-deny policy. An empty list admits no source, so that only your own NetworkPolicies admit clients. A change restarts no pod. The cluster's network plugin must enforce NetworkPolicy."
+                      description: "The sources that may connect to the routers, in the form of a NetworkPolicy's `from`. If omitted, the pods of the protocol's namespace may connect. An empty list admits no source, so that only your own NetworkPolicies admit clients. A change restarts no pod. The cluster's network plugin must enforce NetworkPolicy."
                       items:
                         properties:
                           ipBlock:
@@ -163,6 +166,9 @@ spec:
                         type: object
                       maxItems: 64
                       type: array
+                    plaintext:
+                      description: "If true, routers also serve clients without TLS, such as a proxy that terminates it. If omitted, they do so only with `anonymous` or `spec.mesh`, and only if `tls` is omitted too. A change restarts no pod."
+                      type: boolean
                     routers:
                       description: The number of routers and the settings of their pods. A router forwards client requests to the nodes and has no durable state.
                       properties:
@@ -286,7 +292,7 @@ spec:
                           rule: '!has(self.min) || !has(self.max) || self.max >= self.min'
                       default: {}
                     rules:
-                      description: "The callers and the requests that each may send. Rules only allow, and they add up. An empty list denies every caller. If omitted, routers do not authenticate callers. Adding or removing the field restarts the routers, and a change of its entries does not."
+                      description: "The callers and the requests that each may send. Rules only allow, and they add up. An empty list denies every caller. Rules replace the token of the binding. A change restarts no pod."
                       items:
                         properties:
                           certificateNames:
@@ -330,7 +336,7 @@ spec:
                           type: integer
                         type:
                           default: ClusterIP
-                          description: "The type of the Service: `ClusterIP`, `NodePort` or `LoadBalancer`. Without `spec.access.tls` and `spec.access.rules`, expose the Service only to a trusted network."
+                          description: "The type of the Service: `ClusterIP`, `NodePort` or `LoadBalancer`. The last two require `spec.access.from`."
                           enum:
                             - ClusterIP
                             - LoadBalancer
@@ -339,11 +345,11 @@ spec:
                       type: object
                       default: {}
                     tls:
-                      description: "Serves TLS on the client port, which then refuses plaintext. The empty object `{}` uses a certificate from the protocol's CA. Adding or removing the field restarts the routers."
+                      description: "The certificate of the client port, and the CAs of client certificates. If omitted, the protocol's CA issues the certificate."
                       properties:
                         caNotice:
                           default: 30d
-                          description: How long the ConfigMap `NAME-ca` contains a new CA before that CA signs certificates. Clients must reload the ConfigMap within this time. The operator shortens the period if the old CA would expire first.
+                          description: How long the binding and the ConfigMap `NAME-ca` contain a new CA before that CA signs certificates. Clients must reload their copy within this time. The operator shortens the period if the old CA would expire first.
                           pattern: "^(?:[0-9]{1,5}(s|m|h|d))$"
                           type: string
                         clientCa:
@@ -374,9 +380,23 @@ spec:
                           maxItems: 32
                           type: array
                         secretName:
-                          description: "Your own Secret with the routers' certificate, under the keys `tls.crt` and `tls.key`. If omitted, the protocol's CA issues the certificate, and the operator publishes the CA in the ConfigMap `NAME-ca`."
+                          description: "Your own Secret with the routers' certificate, under the keys `tls.crt` and `tls.key`. If omitted, the protocol's CA issues the certificate, and the operator publishes the CA in the binding and in the ConfigMap `NAME-ca`."
                           pattern: "^(?:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*)$"
                           type: string
+                      type: object
+                    token:
+                      description: "The rotation of the token in the Secret `NAME-app`, which allows every request."
+                      properties:
+                        gracePeriod:
+                          default: 1h
+                          description: "How long routers accept the previous token after the binding has the new one. Clients must read the binding again within this time. After a leak, set `0s`."
+                          pattern: "^(?:[0-9]{1,5}(s|m|h|d))$"
+                          type: string
+                        revision:
+                          default: 0
+                          description: Raise this number to replace the token. The binding gets the new token once the routers accept it.
+                          minimum: 0.0
+                          type: integer
                       type: object
                   type: object
                   default: {}
@@ -1090,7 +1110,7 @@ spec:
                       type: string
                     caRevision:
                       default: 0
-                      description: "Raise this number to replace the operator's CA and all certificates now, for example after a key has leaked."
+                      description: "Raise this number to replace the operator's CA and all certificates. After a key has leaked, also set `spec.access.tls.caNotice` to `0s`."
                       minimum: 0.0
                       type: integer
                     certificateLifetime:
@@ -1234,6 +1254,13 @@ spec:
                       type: string
                     waitingFor:
                       description: "Why no backup can start, as a message for people. The field is absent otherwise."
+                      type: string
+                  type: object
+                binding:
+                  description: "The Secret with the address and the credentials for clients, in the layout of Service Binding."
+                  properties:
+                    name:
+                      description: The name of the Secret.
                       type: string
                   type: object
                 components:
@@ -1495,6 +1522,13 @@ spec:
                     audience:
                       description: The audience that callers' ServiceAccount tokens must have. The field is absent without `spec.access.rules`.
                       type: string
+                    authentication:
+                      description: "The credentials that clients need: `Token`, `Rules`, or `None` for as long as a router serves clients without any."
+                      enum:
+                        - None
+                        - Rules
+                        - Token
+                      type: string
                     caBundle:
                       description: The ConfigMap whose key `ca.crt` holds the CAs that clients must trust. The field is absent unless the operator issues the routers' certificate.
                       type: string
@@ -1510,6 +1544,12 @@ spec:
                     peers:
                       description: "The mode that the operator has given the pods: `off`, `accept` (accept TLS, send plaintext), `speak` (send TLS, accept plaintext) or `require`. The condition `TlsReady` says whether the pods have confirmed it."
                       type: string
+                    previousTokenExpiry:
+                      description: The time until which routers accept the previous token. The field is absent except in the grace period of a rotation.
+                      type: string
+                    tokenRevision:
+                      description: The `spec.access.token.revision` of the token in the binding.
+                      type: integer
                   type: object
                 usedPermissions:
                   description: "The permissions in `spec.plan` that a change has already used: `Recreate`, and entries of `discard`. They have no effect until you remove them and add them again."

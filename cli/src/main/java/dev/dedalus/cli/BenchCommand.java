@@ -7,6 +7,7 @@ import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.BenchTarget;
 import dev.dedalus.cli.bench.Comparison;
 import dev.dedalus.cli.bench.RequestMix;
+import dev.dedalus.cli.call.CredentialOptions;
 import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.local.CpuQuotas;
 import dev.dedalus.cli.running.BenchedProtocol;

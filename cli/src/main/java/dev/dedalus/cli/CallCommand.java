@@ -1,42 +1,20 @@
 package dev.dedalus.cli;
 
-import dev.dedalus.admin.failure.Causes;
-import dev.dedalus.cli.bulk.BulkOptions;
 import dev.dedalus.cli.bulk.Destination;
-import dev.dedalus.cli.running.ReplyText;
-import dev.dedalus.cli.running.RequestArguments;
+import dev.dedalus.cli.call.CredentialOptions;
+import dev.dedalus.cli.call.RequestCommand;
 import dev.dedalus.cli.running.RunningProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.terminal.CommandException;
-import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.client.Binding;
-import dev.dedalus.client.ClientOptions;
-import dev.dedalus.client.DedalusClient;
-import dev.dedalus.client.FieldDetails;
-import dev.dedalus.client.Reply;
-import dev.dedalus.client.RequestException;
-import dev.dedalus.client.RequestForm;
-import dev.dedalus.process.ExitStatus;
-import dev.dedalus.value.Value;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionException;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code dedalus call}. */
@@ -51,19 +29,14 @@ import picocli.CommandLine.Parameters;
       "  dedalus call quorum-write get --json '{\"item\": \"a\"}' --timeout 2s",
       "  dedalus call users register --from users.csv --order-key email",
       "",
-      "Give fields by name or by position. Write strings as plain text, bytes as text or as"
-          + " 0x followed by hexadecimal digits, and tuples and sets as JSON. Put -- before a "
-          + "value that starts with a dash.",
+      RequestCommand.FIELDS,
       "",
       "The same user must have started a local protocol. The JSON output is the router's HTTP"
           + " response, with bytes in base64.",
       "",
-      "Exits with status 3 if the request fails or no reply arrives in time. With"
-          + " --from, exits with status 1 if a row was rejected, and with status 3 if rows remain to be sent."
+      RequestCommand.EXIT_STATUSES
     })
-final class CallCommand implements Callable<Integer> {
-  private static final Duration TIMEOUT_MAX = Duration.ofMinutes(5);
-
+final class CallCommand extends RequestCommand {
   private final Terminal terminal;
   private final StopSignal signal;
   private final RunningProtocols running;
@@ -76,49 +49,7 @@ final class CallCommand implements Callable<Integer> {
               + " slash, or the URL of a router's client port.")
   private String name = "";
 
-  @Parameters(
-      index = "1",
-      paramLabel = "REQUEST",
-      description = "Name of the request, as declared in the program.")
-  private String request = "";
-
-  @Parameters(
-      index = "2..*",
-      paramLabel = "FIELD",
-      description = "A field as name=value, or a bare value for the next field not given by name.")
-  private List<String> words = new ArrayList<>();
-
-  @Option(
-      names = "--json",
-      paramLabel = "OBJECT",
-      description = "Give all fields as one JSON object.")
-  private Optional<String> json = Optional.empty();
-
-  @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      converter = DurationConverter.class,
-      description = "Maximum time to wait for the reply (default: 10s).")
-  private Duration timeout = Duration.ofSeconds(10);
-
-  @Option(
-      names = "--wait",
-      paramLabel = "TIME",
-      converter = DurationConverter.class,
-      description =
-          "How long a service may withhold a reply that is marked 'waits'. The timeout starts afterwards.")
-  private Duration wait = Duration.ZERO;
-
-  @ArgGroup(exclusive = false)
-  private @Nullable BulkOptions bulk;
-
   @Mixin private CredentialOptions credentials = new CredentialOptions();
-
-  @Option(
-      names = "--output",
-      paramLabel = "FORMAT",
-      description = "Output format: text (default) or json.")
-  private OutputFormat output = OutputFormat.text;
 
   CallCommand(Terminal terminal, StopSignal signal, RunningProtocols running) {
     this.signal = signal;
@@ -129,47 +60,7 @@ final class CallCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     checkOptions();
-    Destination destination = destination();
-    try {
-      if (bulk != null) {
-        signal.attendWithoutInterrupt();
-        return bulk.run(
-            new BulkOptions.Invocation(
-                destination,
-                request,
-                timeout,
-                output,
-                terminal,
-                InstantSource.system(),
-                signal::isTold));
-      }
-      try (DedalusClient client =
-          DedalusClient.connect(
-              destination.router().find(),
-              ClientOptions.newSession().withTimeout(timeout),
-              destination.security())) {
-        send(client);
-        return ExitStatus.DONE;
-      }
-    } catch (RequestException e) {
-      throw CommandException.failed(
-          name + ": " + e.reason().message(String.valueOf(e.getMessage())));
-    }
-  }
-
-  private void checkOptions() throws CommandException {
-    if (json.isPresent() && !words.isEmpty()) {
-      throw CommandException.usage("give the fields either as arguments or with --json");
-    }
-    if (timeout.compareTo(TIMEOUT_MAX) > 0) {
-      throw CommandException.usage("--timeout is at most " + TIMEOUT_MAX.toMinutes() + "m");
-    }
-    if (wait.compareTo(TIMEOUT_MAX) > 0) {
-      throw CommandException.usage("--wait is at most " + TIMEOUT_MAX.toMinutes() + "m");
-    }
-    if (bulk != null && (json.isPresent() || !words.isEmpty() || !wait.isZero())) {
-      throw CommandException.usage("--from cannot be combined with fields, --json or --wait");
-    }
+    return run(destination(), terminal, signal);
   }
 
   private Destination destination() throws CommandException {
@@ -182,12 +73,9 @@ final class CallCommand implements Callable<Integer> {
           credentials.caller());
     }
     if (name.contains("/")) {
-      Binding binding = read(Path.of(name));
+      Binding binding = CredentialOptions.binding(Path.of(name));
       return new Destination(
-          name,
-          binding::address,
-          credentials.security(Path.of(name), binding),
-          credentials.caller());
+          name, binding::address, credentials.security(Path.of(name)), credentials.caller());
     }
     Destination.Lookup router =
         () -> {
@@ -199,47 +87,7 @@ final class CallCommand implements Callable<Integer> {
     return new Destination(
         name,
         router,
-        Files.exists(directory)
-            ? credentials.security(directory, read(directory))
-            : credentials.security(address),
+        Files.exists(directory) ? credentials.security(directory) : credentials.security(address),
         credentials.caller());
-  }
-
-  private static Binding read(Path directory) throws CommandException {
-    try {
-      return Binding.read(directory);
-    } catch (IOException invalid) {
-      throw CommandException.input(Causes.describe(invalid));
-    }
-  }
-
-  private void send(DedalusClient client) throws CommandException {
-    RequestForm form = RequestArguments.form(client.catalogue(), name, request);
-    RequestArguments fields = new RequestArguments(form, client.details(request));
-    Value[] values = json.isPresent() ? fields.readJson(json.get()) : fields.read(words);
-    if (!form.answered()) {
-      if (client.forbiddenRequests().contains(request)) {
-        throw CommandException.failed(
-            name + ": forbidden: no access rule allows this caller to send " + request);
-      }
-      client.post(form.name(), values);
-      terminal.errors().println("sent; " + form.name() + " declares no reply");
-      return;
-    }
-    Reply reply;
-    try {
-      reply = client.send(form.name(), wait, values).join();
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof RequestException refused) {
-        throw CommandException.failed(
-            name + ": " + refused.reason().message(String.valueOf(refused.getMessage())));
-      }
-      throw e;
-    }
-    FieldDetails details = client.details(reply.relation());
-    switch (output) {
-      case text -> terminal.print(ReplyText.text(reply, details));
-      case json -> terminal.print(ReplyText.json(reply, details));
-    }
   }
 }

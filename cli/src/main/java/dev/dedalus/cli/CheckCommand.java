@@ -110,18 +110,17 @@ final class CheckCommand implements Callable<Integer> {
         + openNotice(reading.read());
   }
 
-  /** A notice and not a warning, so that the diagnostics of existing manifests stay the same. */
+  /** A notice and not a warning, because the manifest has asked for it. */
   private static String openNotice(ReadResult reading) {
     boolean isOpen =
         reading.inputs().isPresent()
             && reading
                 .manifest()
-                .filter(manifest -> manifest.protocol().spec().access().admitsEverySource())
+                .filter(manifest -> manifest.protocol().spec().access().admitsAnonymous())
                 .isPresent();
     return isOpen
         ? reading.source().name()
-            + ": the protocol is open to every pod of a cluster; list its clients in"
-            + " spec.access.from\n"
+            + ": with spec.access.anonymous, every pod that can connect may read and change the data\n"
         : "";
   }
 

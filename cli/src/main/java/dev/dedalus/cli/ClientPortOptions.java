@@ -1,11 +1,11 @@
 package dev.dedalus.cli;
 
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.cli.input.TextFile;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.router.access.ClientPortFiles;
 import dev.dedalus.router.access.ClientPortSecurity;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -42,7 +42,7 @@ final class ClientPortOptions {
    * @throws CommandException if an option lacks another one, or a file is missing or invalid
    */
   ClientPortFiles files() throws CommandException {
-    requireExisting(List.of(certificate, key, clientAuthorities, access));
+    TextFile.requireExisting(List.of(certificate, key, clientAuthorities, access));
     try {
       ClientPortFiles files =
           ClientPortFiles.ofOptions(certificate, key, clientAuthorities, access);
@@ -52,15 +52,6 @@ final class ClientPortOptions {
       throw CommandException.usage(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw CommandException.input(Causes.describe(e));
-    }
-  }
-
-  /** Rejects the first given file that does not exist. */
-  static void requireExisting(List<Optional<Path>> files) throws CommandException {
-    for (Optional<Path> file : files) {
-      if (file.isPresent() && !Files.isRegularFile(file.get())) {
-        throw CommandException.usage(file.get() + " does not exist, or is not a regular file");
-      }
     }
   }
 }

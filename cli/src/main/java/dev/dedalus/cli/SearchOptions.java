@@ -1,6 +1,7 @@
 package dev.dedalus.cli;
 
 import dev.dedalus.cli.terminal.CommandException;
+import dev.dedalus.cli.terminal.DurationConverter;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ScriptedTest;

@@ -3,6 +3,7 @@ package dev.dedalus.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.admin.access.BindingFiles;
 import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.running.Examples;
 import dev.dedalus.cli.running.LocalCredentials;
@@ -96,8 +97,7 @@ final class StartupBanner {
   /** Reads the token from a file, because other users can see the arguments of a process. */
   private String curl() {
     String authority = SourceArguments.quoted(binding.resolve(Binding.CA_FILE).toString());
-    String header =
-        SourceArguments.quoted(binding.resolve(LocalCredentials.HEADER_FILE).toString());
+    String header = SourceArguments.quoted(binding.resolve(BindingFiles.HEADER).toString());
     return "curl"
         + (credentials.hasOwnCertificate() ? " --cacert " + authority : "")
         + (credentials.token().isPresent() ? " -H @" + header : "");

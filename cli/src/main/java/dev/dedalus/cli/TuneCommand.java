@@ -8,6 +8,7 @@ import dev.dedalus.cli.input.InputReader;
 import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.input.TextFile;
 import dev.dedalus.cli.terminal.CommandException;
+import dev.dedalus.cli.terminal.DurationConverter;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cli.tune.FilePatch;

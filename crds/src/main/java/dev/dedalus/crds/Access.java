@@ -17,22 +17,33 @@ public record Access(
         Service service,
     @JsonPropertyDescription(
             "The sources that may connect to the routers, in the form of a NetworkPolicy's `from`."
-                + " If omitted, every source may connect, even under a default-deny policy. An"
+                + " If omitted, the pods of the protocol's namespace may connect. An"
                 + " empty list admits no source, so that only your own NetworkPolicies admit"
                 + " clients. A change restarts no pod. The cluster's network plugin must enforce"
                 + " NetworkPolicy.")
         @Size(max = 64)
         @Nullable List<ClientSource> from,
     @JsonPropertyDescription(
-            "Serves TLS on the client port, which then refuses plaintext. The empty object `{}`"
-                + " uses a certificate from the protocol's CA. Adding or removing the field"
-                + " restarts the routers.")
+            "The certificate of the client port, and the CAs of client certificates. If omitted, the"
+                + " protocol's CA issues the certificate.")
         @Nullable ClientTls tls,
     @JsonPropertyDescription(
+            "If true, every client that can connect may read and change the data, without"
+                + " credentials. The binding still works, so clients can move to it one by one. A"
+                + " change restarts no pod.")
+        @Nullable Boolean anonymous,
+    @JsonPropertyDescription(
+            "If true, routers also serve clients without TLS, such as a proxy that terminates it."
+                + " If omitted, they do so only with `anonymous` or `spec.mesh`, and only if `tls`"
+                + " is omitted too. A change restarts no pod.")
+        @Nullable Boolean plaintext,
+    @JsonPropertyDescription(
+            "The rotation of the token in the Secret `NAME-app`, which allows every request.")
+        @Nullable Token token,
+    @JsonPropertyDescription(
             "The callers and the requests that each may send. Rules only allow, and they add up."
-                + " An empty list denies every caller. If omitted, routers do not authenticate"
-                + " callers. Adding or removing the field restarts the routers, and a change of its"
-                + " entries does not.")
+                + " An empty list denies every caller. Rules replace the token of the binding. A"
+                + " change restarts no pod.")
         @Size(max = RULES_MAX)
         @Nullable List<AccessRule> rules,
     @JsonPropertyDescription(
@@ -61,10 +72,19 @@ public record Access(
     allowedOrigins = List.copyOf(allowedOrigins);
   }
 
-  /** Returns whether the spec lets every pod of the cluster send requests. */
-  public boolean admitsEverySource() {
-    return rules == null
-        && (from == null || from.stream().anyMatch(ClientSource::selectsEverything));
+  /** Returns whether routers serve clients without credentials. */
+  public boolean admitsAnonymous() {
+    return Boolean.TRUE.equals(anonymous);
+  }
+
+  /** Returns {@link #from}, or the pods of the protocol's namespace if the spec omits it. */
+  public List<ClientSource> fromOrDefault() {
+    return from == null ? List.of(ClientSource.OWN_NAMESPACE) : from;
+  }
+
+  /** Returns {@link #token}, or the defaults if the spec omits it. */
+  public Token tokenOrDefault() {
+    return token == null ? new Token(0, Token.GRACE_PERIOD) : token;
   }
 
   /** The maximum number of access rules. */
@@ -73,12 +93,28 @@ public record Access(
   /** The most routers of a protocol. */
   public static final int ROUTERS_MAX = 100;
 
+  /** The rotation of the binding's token. */
+  public record Token(
+      @JsonPropertyDescription(
+              "Raise this number to replace the token. The binding gets the new token once the"
+                  + " routers accept it.")
+          @Default("0")
+          @Min(0)
+          int revision,
+      @JsonPropertyDescription(
+              "How long routers accept the previous token after the binding has the new one."
+                  + " Clients must read the binding again within this time. After a leak, set `0s`.")
+          @Default(Token.GRACE_PERIOD)
+          @Pattern(Tls.DURATION)
+          String gracePeriod) {
+    static final String GRACE_PERIOD = "1h";
+  }
+
   /** The Service in front of the routers. */
   public record Service(
       @JsonPropertyDescription(
-              "The type of the Service: `ClusterIP`, `NodePort` or `LoadBalancer`. Without"
-                  + " `spec.access.tls` and `spec.access.rules`, expose the Service only to a"
-                  + " trusted network.")
+              "The type of the Service: `ClusterIP`, `NodePort` or `LoadBalancer`. The last two"
+                  + " require `spec.access.from`.")
           @Default("ClusterIP")
           ServiceType type,
       @JsonPropertyDescription(

@@ -25,14 +25,9 @@ public record ClientSource(
                 + " `ipBlock` cannot have a selector.")
         @Nullable IpBlock ipBlock) {
 
-  /** Returns whether this entry selects all pods of all namespaces, or all addresses. */
-  public boolean selectsEverything() {
-    return ipBlock != null
-        ? ipBlock.cidr().endsWith("/0") && ipBlock.except().isEmpty()
-        : namespaceSelector != null
-            && namespaceSelector.selectsAll()
-            && (podSelector == null || podSelector.selectsAll());
-  }
+  /** All pods of the protocol's namespace. */
+  static final ClientSource OWN_NAMESPACE =
+      new ClientSource(new Selector(Map.of(), List.of()), null, null);
 
   /** A Kubernetes label selector. */
   public record Selector(
@@ -45,10 +40,6 @@ public record ClientSource(
     public Selector {
       matchLabels = Collections.unmodifiableMap(new TreeMap<>(matchLabels));
       matchExpressions = List.copyOf(matchExpressions);
-    }
-
-    private boolean selectsAll() {
-      return matchLabels.isEmpty() && matchExpressions.isEmpty();
     }
   }
 

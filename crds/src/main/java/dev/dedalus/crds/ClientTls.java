@@ -13,7 +13,7 @@ public record ClientTls(
     @JsonPropertyDescription(
             "Your own Secret with the routers' certificate, under the keys `tls.crt` and"
                 + " `tls.key`. If omitted, the protocol's CA issues the certificate, and the"
-                + " operator publishes the CA in the ConfigMap `NAME-ca`.")
+                + " operator publishes the CA in the binding and in the ConfigMap `NAME-ca`.")
         @Nullable
         @Pattern(ClientTls.DNS_NAME)
         String secretName,
@@ -26,14 +26,14 @@ public record ClientTls(
     @JsonPropertyDescription(
             "The cluster's DNS domain, for the name `NAME.NAMESPACE.svc.DOMAIN` in the"
                 + " certificate that the operator issues.")
-        @Default("cluster.local")
+        @Default(ClientTls.CLUSTER_DOMAIN)
         @Pattern(ClientTls.DNS_NAME)
         String clusterDomain,
     @JsonPropertyDescription(
-            "How long the ConfigMap `NAME-ca` contains a new CA before that CA signs"
-                + " certificates. Clients must reload the ConfigMap within this time. The operator"
+            "How long the binding and the ConfigMap `NAME-ca` contain a new CA before that CA signs"
+                + " certificates. Clients must reload their copy within this time. The operator"
                 + " shortens the period if the old CA would expire first.")
-        @Default("30d")
+        @Default(ClientTls.CA_NOTICE)
         @Pattern(Tls.DURATION)
         String caNotice,
     @JsonPropertyDescription(
@@ -43,6 +43,12 @@ public record ClientTls(
   /** The pattern of a DNS name in lower case, which is also that of an object's name. */
   public static final String DNS_NAME =
       "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*";
+
+  static final String CLUSTER_DOMAIN = "cluster.local";
+  static final String CA_NOTICE = "30d";
+
+  /** The settings of a spec without {@code access.tls}. */
+  static final ClientTls DEFAULT = new ClientTls(null, List.of(), CLUSTER_DOMAIN, CA_NOTICE, null);
 
   public ClientTls {
     extraNames = List.copyOf(extraNames);

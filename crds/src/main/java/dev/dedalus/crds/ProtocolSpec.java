@@ -13,6 +13,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,8 @@ public record ProtocolSpec(
             "Scheduled backups to S3-compatible object storage. They require"
                 + " `spec.durability.mode: Log`. A change restarts no pod.")
         @Nullable ScheduledBackup backup,
-    @JsonPropertyDescription("How clients reach the protocol: the Service, the routers and CORS.")
+    @JsonPropertyDescription(
+            "How clients reach the protocol: their credentials, the Service, the routers and CORS.")
         Access access,
     // The next six have no default in the schema. The API server would add a default to every
     // resource, and an operator that predates the field would then reject the spec.
@@ -134,6 +136,19 @@ public record ProtocolSpec(
   /** Returns {@link #tls}, or the defaults if the spec omits it. */
   public Tls tlsOrDefault() {
     return tls == null ? Tls.DEFAULT : tls;
+  }
+
+  /** Returns the TLS of the client port; null if there is no CA to issue its certificate. */
+  public @Nullable ClientTls clientTls() {
+    return access.tls() == null && tlsOrDefault().secretPrefix() == null
+        ? ClientTls.DEFAULT
+        : access.tls();
+  }
+
+  /** Whether routers serve clients without TLS. */
+  public boolean admitsPlaintext() {
+    return Objects.requireNonNullElse(
+        access.plaintext(), access.tls() == null && (access.admitsAnonymous() || mesh != null));
   }
 
   /** Whether logical nodes of one component may share a host. */

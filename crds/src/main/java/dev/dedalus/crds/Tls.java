@@ -39,8 +39,8 @@ public record Tls(
         @Pattern(Tls.DURATION)
         String caLifetime,
     @JsonPropertyDescription(
-            "Raise this number to replace the operator's CA and all certificates now, for example"
-                + " after a key has leaked.")
+            "Raise this number to replace the operator's CA and all certificates. After a key has"
+                + " leaked, also set `spec.access.tls.caNotice` to `0s`.")
         @Default("0")
         @Min(0)
         int caRevision) {

@@ -1,6 +1,7 @@
 package dev.dedalus.inputs;
 
 import dev.dedalus.admin.access.AccessFile;
+import dev.dedalus.crds.Access;
 import dev.dedalus.crds.AccessRule;
 import dev.dedalus.crds.ClientTls;
 import dev.dedalus.crds.Mesh;
@@ -37,6 +38,7 @@ final class ManifestSecurity {
     ManifestSecurity check = new ManifestSecurity(manifest);
     check.certificates();
     check.clientTls();
+    check.admission();
     check.mesh();
     List<AccessRule> rules = check.spec.access().rules();
     for (int i = 0; rules != null && i < rules.size(); i++) {
@@ -46,7 +48,7 @@ final class ManifestSecurity {
       check.reject(
           "spec.access.audience",
           "has no effect without spec.access.rules",
-          "add rules, or routers accept every caller");
+          "add rules, or remove the field");
     }
     return check.problems;
   }
@@ -75,6 +77,34 @@ final class ManifestSecurity {
     }
   }
 
+  private void admission() {
+    Access access = spec.access();
+    if (access.admitsAnonymous() && access.rules() != null) {
+      reject(
+          "spec.access.anonymous",
+          "admits every caller, so spec.access.rules would have no effect",
+          "remove one of them; to serve callers without TLS, set spec.access.plaintext");
+    }
+    if (access.token() != null && access.rules() != null) {
+      reject(
+          "spec.access.token",
+          "has no effect, because spec.access.rules replace the token",
+          "remove the field");
+    }
+    if (spec.clientTls() == null && !spec.admitsPlaintext()) {
+      reject(
+          "spec.tls.secretPrefix",
+          "leaves the operator no CA for the routers' certificate",
+          "set spec.access.tls.secretName, or spec.access.plaintext to serve clients without TLS");
+    }
+    if (access.from() == null && access.service().type() != Access.ServiceType.ClusterIP) {
+      reject(
+          "spec.access.service.type",
+          "exposes the Service, but only the pods of this namespace may connect",
+          "list the clients in spec.access.from, such as [{ipBlock: {cidr: 0.0.0.0/0}}] for all");
+    }
+  }
+
   private void clientTls() {
     ClientTls tls = spec.access().tls();
     if (tls == null) {
@@ -96,7 +126,7 @@ final class ManifestSecurity {
       reject(
           "spec.access.tls.clientCa",
           "has no effect without spec.access.rules",
-          "add rules with certificateNames, or routers accept every caller");
+          "add rules with certificateNames, or remove the field");
     }
     for (int i = 0; i < tls.extraNames().size(); i++) {
       extraName(tls.extraNames().get(i), "spec.access.tls.extraNames[" + i + "]");

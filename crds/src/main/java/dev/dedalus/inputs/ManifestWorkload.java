@@ -97,15 +97,20 @@ public final class ManifestWorkload {
 
   /** Returns how clients reach the routers. Only a transport over HTTP makes the access count. */
   public static ClientCalls calls(ProtocolSpec spec) {
-    List<AccessRule> rules = spec.access().rules();
-    boolean tls = spec.access().tls() != null;
-    boolean tokens =
-        rules != null && rules.stream().anyMatch(rule -> !rule.serviceAccounts().isEmpty());
     return switch (spec.workload().transport()) {
       case null -> ClientCalls.BINARY;
       case Binary -> ClientCalls.BINARY;
-      case Batches -> new ClientCalls(ClientTransport.BATCHES, tls, tokens);
-      case Http -> new ClientCalls(ClientTransport.HTTP, tls, tokens);
+      case Batches -> calls(spec, ClientTransport.BATCHES);
+      case Http -> calls(spec, ClientTransport.HTTP);
     };
+  }
+
+  /** Returns what the access of a spec demands of clients with a transport. */
+  public static ClientCalls calls(ProtocolSpec spec, ClientTransport transport) {
+    List<AccessRule> rules = spec.access().rules();
+    return new ClientCalls(
+        transport,
+        !spec.admitsPlaintext(),
+        rules != null && rules.stream().anyMatch(rule -> !rule.serviceAccounts().isEmpty()));
   }
 }

@@ -19,12 +19,21 @@ class ManifestSecurityTest {
           tls: {certificateLifetime: 119s} | tls.certificateLifetime
           tls: {certificateLifetime: 1y} | tls.certificateLifetime
           tls: {caLifetime: 89d} | tls.caLifetime
-          tls: {secretPrefix: a-tls} | tls.secretPrefix
+          tls: {secretPrefix: a-tls}, access: {plaintext: true} | tls.secretPrefix
           tls: {secretPrefix: b}, access: {tls: {}} | access.tls
           access: {tls: {secretName: s, extraNames: [b]}} | access.tls.extraNames
           access: {tls: {extraNames: ["https://b"]}} | access.tls.extraNames[0]
           access: {tls: {extraNames: [leader-0.a.b.dedalus.internal]}} | access.tls.extraNames[0]
           access: {tls: {clientCa: {configMapName: c}}} | access.tls.clientCa
+          tls: {secretPrefix: b} | tls.secretPrefix
+          tls: {secretPrefix: b}, access: {plaintext: true} |
+          tls: {secretPrefix: b}, access: {anonymous: true} |
+          access: {anonymous: true, rules: []} | access.anonymous
+          access: {anonymous: false, plaintext: true, rules: []} |
+          access: {token: {revision: 1}, rules: []} | access.token
+          access: {token: {gracePeriod: 1y}} | access.token.gracePeriod
+          access: {service: {type: LoadBalancer}} | access.service.type
+          access: {service: {type: NodePort}, from: [{ipBlock: {cidr: 0.0.0.0/0}}]} |
           access: {audience: b} | access.audience
           access: {rules: [{requests: [command]}]} | access.rules[0]
           access: {rules: [{serviceAccounts: [b], requests: ["*"]}]} | access.rules[0]

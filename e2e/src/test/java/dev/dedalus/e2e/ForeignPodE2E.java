@@ -100,9 +100,10 @@ class ForeignPodE2E {
       admit("[]");
       awaitAdmitted();
 
-      admit("null");
+      admit("[{\"namespaceSelector\": {}}]");
       awaitAdmitted(NAMESPACE, OUTSIDE);
-      awaitOpen("True");
+      admit("null");
+      awaitAdmitted(NAMESPACE);
     } finally {
       Namespaces.delete(cluster, OUTSIDE);
     }

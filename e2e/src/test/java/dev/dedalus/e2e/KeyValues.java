@@ -2,6 +2,10 @@ package dev.dedalus.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.dedalus.testcluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +23,8 @@ import java.util.concurrent.TimeUnit;
  */
 record KeyValues(TestCluster cluster, String namespace, String put, String get, String found) {
   static final int KEYS = 50;
+  static final String EVERY_SOURCE =
+      "[{\"namespaceSelector\": {}}, {\"ipBlock\": {\"cidr\": \"0.0.0.0/0\"}}]";
 
   /** Of {@code kv}. */
   KeyValues(TestCluster cluster, String namespace) {
@@ -40,24 +46,40 @@ record KeyValues(TestCluster cluster, String namespace, String put, String get, 
         "\"item\":\"k%d\",\"version\":1,\"content\":\"YQ==\"");
   }
 
-  /** Makes a protocol, or changes it. */
+  /**
+   * Makes a protocol, or changes it. Unless the spec says otherwise, it serves anonymous clients
+   * from everywhere, because the tests' load comes from the hosts, with a new connection for each
+   * request.
+   */
   void apply(String name, String spec) throws IOException {
     Path manifest = Files.createTempFile(name, ".yaml");
     try {
       Files.writeString(
           manifest,
-          """
-          apiVersion: dedalus.dev/v1alpha1
-          kind: DedalusProtocol
-          metadata: {name: %s}
-          spec:
-            %s
-          """
-              .formatted(name, spec));
+          opened(
+              """
+              apiVersion: dedalus.dev/v1alpha1
+              kind: DedalusProtocol
+              metadata: {name: %s}
+              spec:
+                %s
+              """
+                  .formatted(name, spec)));
       kubectl("apply", "--filename", manifest.toString());
     } finally {
       Files.delete(manifest);
     }
+  }
+
+  private static String opened(String manifest) throws IOException {
+    YAMLMapper yaml = new YAMLMapper();
+    JsonNode tree = yaml.readTree(manifest);
+    ObjectNode access = tree.withObject("/spec/access");
+    access.putIfAbsent("from", yaml.readTree(EVERY_SOURCE));
+    if (!access.has("rules")) {
+      access.putIfAbsent("anonymous", BooleanNode.TRUE);
+    }
+    return tree.toString();
   }
 
   /** Applies a spec, and waits until the protocol is ready with that spec. */

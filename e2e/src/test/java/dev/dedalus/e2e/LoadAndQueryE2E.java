@@ -46,28 +46,20 @@ class LoadAndQueryE2E {
                     Repository.ROOT.resolve(
                         "cli/src/test/resources/dev/dedalus/cli/process/people.ded"))
                 .indent(6)
-            + "  goals: {maxPods: 8}");
+            + "  goals: {maxPods: 8}\n  access: {anonymous: false}");
     assertTrue(Integer.parseInt(protocol.status("shards").strip()) > 1);
     PeopleFile people = PeopleFile.write(files.resolve("people.csv"), 100_000);
-    try (PortForward router = PortForward.open(cluster, NAME, NAME, 8080)) {
-      List<String> load =
-          List.of(
-              Repository.ROOT.resolve("dedalus").toString(),
-              "call",
-              router.address(),
-              "add",
-              "--from",
-              people.path().toString());
-      Process killed =
-          new ProcessBuilder(load).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-      try {
-        protocol.await("half of the rows", people::isHalfSent);
-      } finally {
-        killed.destroyForcibly();
-      }
-      assertNotEquals(0, killed.waitFor());
-      assertEquals("100000 of 100000 rows: 100000 added, 0 rejected\n", Plugin.run(load));
+    List<String> load =
+        new Plugin(cluster, NAME).words("call", NAME, "add", "--from", people.path().toString());
+    Process killed =
+        new ProcessBuilder(load).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    try {
+      protocol.await("half of the rows", people::isHalfSent);
+    } finally {
+      killed.destroyForcibly();
     }
+    assertNotEquals(0, killed.waitFor());
+    assertEquals("100000 of 100000 rows: 100000 added, 0 rejected\n", Plugin.run(load));
     people.requireExport(
         new Plugin(cluster, NAME).run("query", NAME, "people", "--output", "json").lines());
   }

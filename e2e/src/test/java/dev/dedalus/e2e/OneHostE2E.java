@@ -48,8 +48,8 @@ class OneHostE2E {
     Files.writeString(
         project.resolve("journal.yaml"), manifest + diff.substring(diff.indexOf('+') + 1));
     new Charts(cluster).prepare(NAMESPACE);
-    try (PageCommands commands = new PageCommands(cluster, file, projects)) {
-      String output = commands.run(Path.of("target/optimize.txt"));
+    try {
+      String output = new PageCommands(cluster, file, projects).run(Path.of("target/optimize.txt"));
       assertTrue(output.contains("journal-clerk-copy-0"), output);
     } finally {
       Namespaces.delete(cluster, "journal");

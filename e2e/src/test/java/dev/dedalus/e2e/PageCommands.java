@@ -8,12 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Executes the commands after {@code $} on a page, and compares the output that the page shows. */
-final class PageCommands implements AutoCloseable {
+final class PageCommands {
   private static final String PROMPT = "    $ ";
 
   private final TestCluster cluster;
@@ -21,8 +19,6 @@ final class PageCommands implements AutoCloseable {
 
   /** The directory of the projects that the page has created. */
   private final Path projects;
-
-  private @Nullable PortForward portForward;
 
   PageCommands(TestCluster cluster, Path page, Path projects) {
     this.cluster = cluster;
@@ -55,18 +51,7 @@ final class PageCommands implements AutoCloseable {
     return outputs.toString();
   }
 
-  @Override
-  public void close() {
-    if (portForward != null) {
-      portForward.close();
-    }
-  }
-
   private String execute(String command) throws IOException, InterruptedException {
-    if (command.startsWith("curl ")) {
-      String address = Objects.requireNonNull(portForward, "curl before port-forward").address();
-      return Plugin.run(List.of("sh", "-c", command.replace("http://127.0.0.1:8080", address)));
-    }
     List<String> words = new ArrayList<>(List.of(command.split(" ")));
     words.replaceAll(word -> word.matches("(helm|crds)/.*") ? Repository.ROOT + "/" + word : word);
     int kustomize = words.indexOf("--kustomize");
@@ -79,20 +64,18 @@ final class PageCommands implements AutoCloseable {
       return cluster.helm(words.toArray(String[]::new));
     }
     assertEquals("kubectl", program, command);
-    int forward = words.indexOf("port-forward");
-    if (forward < 0) {
-      return cluster.kubectl(words.toArray(String[]::new));
+    if (words.getFirst().equals("dedalus")) {
+      words.set(0, Repository.ROOT.resolve("kubectl-dedalus").toString());
+      words.add("--kubeconfig=" + cluster.kubeconfig());
+      return Plugin.run(words);
     }
-    String namespace = words.get(words.indexOf("--namespace") + 1);
-    String service = words.get(forward + 1).substring("service/".length());
-    portForward = PortForward.open(cluster, namespace, service, Integer.parseInt(words.getLast()));
-    return "";
+    return cluster.kubectl(words.toArray(String[]::new));
   }
 
   /** Drops what differs between runs: request ids, and all but the first two columns of a table. */
   private static List<String> stableParts(Stream<String> lines) {
     return lines
-        .map(line -> line.strip().replaceAll("\"id\":\\d+", "\"id\":ID"))
+        .map(line -> line.strip().replaceAll("\\bid: \\d+", "id: ID"))
         .map(line -> String.join(" ", Arrays.stream(line.split(" {2,}")).limit(2).toList()))
         .toList();
   }

@@ -19,7 +19,8 @@ record Plugin(TestCluster cluster, String namespace) {
     return run(words(arguments));
   }
 
-  private List<String> words(String... arguments) {
+  /** Returns the command line of the plugin. */
+  List<String> words(String... arguments) {
     List<String> words =
         new ArrayList<>(List.of(Repository.ROOT.resolve("kubectl-dedalus").toString()));
     words.addAll(List.of(arguments));

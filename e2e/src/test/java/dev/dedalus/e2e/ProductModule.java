@@ -84,7 +84,9 @@ enum ProductModule {
       "cli.input cli.bench",
       "cli.calibrate cli.running cli.table",
       "cli.query cli.lsp cli.tune cli.analyze",
-      "cli.kubectl cli.dev cli.bulk",
+      "cli.dev cli.bulk",
+      "cli.call",
+      "cli.kubectl",
       "cli");
 
   @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list

@@ -21,10 +21,8 @@ final class Quickstart implements AutoCloseable {
 
   /** Runs every command, and writes the commands and their output to a file. */
   void run(Path transcriptFile) throws IOException, InterruptedException {
-    try (PageCommands commands = new PageCommands(cluster, PAGE, Repository.ROOT)) {
-      String output = commands.run(transcriptFile);
-      assertTrue(output.contains("\"reply\":\"taken\""), output);
-    }
+    String output = new PageCommands(cluster, PAGE, Repository.ROOT).run(transcriptFile);
+    assertTrue(output.contains("taken("), output);
     assertNothingIsLeft();
   }
 

@@ -11,8 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A protocol with TLS, as its status, its Secrets and its pods show it. */
 record SecuredProtocol(KeyValues store, String name) {
@@ -55,6 +58,16 @@ record SecuredProtocol(KeyValues store, String name) {
   String secretEntry(String secret, String key) {
     String encoded = store.field("secret/" + secret, "{.data." + key.replace(".", "\\.") + "}");
     return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+  }
+
+  /** Returns the entries of the binding that a client needs. */
+  Map<String, String> binding() {
+    return Stream.of("token", "ca.crt")
+        .collect(Collectors.toMap(key -> key, key -> secretEntry(status("binding.name"), key)));
+  }
+
+  String condition(String type, String field) {
+    return status("conditions[?(@.type==\"%s\")].%s".formatted(type, field));
   }
 
   /** Changes whenever a pod is replaced or one of its containers restarts. */

@@ -9,12 +9,14 @@ import dev.dedalus.load.Load;
 import dev.dedalus.testcluster.Capability;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Protocols that an earlier release has started, and an upgrade of only the two charts. No test has
@@ -59,6 +61,34 @@ class UpgradeE2E {
     assertEquals(inMemory, memory.planAndPods());
   }
 
+  /** With two routers, the rolling update leaves the client nothing to retry either. */
+  @Test
+  void anOpenProtocolIsClosedUnderLoadWithoutAFailedRequest(@TempDir Path folder) throws Exception {
+    Release.SIXTH.prepare(cluster, NAMESPACE);
+    UpgradedStore open = start("open", new NewKeys());
+    upgradeUnderLoad(open);
+    assertEquals("True", open.condition("Open", "status"));
+    String pods = open.planAndPods();
+
+    writers.add(open.startWriter());
+    awaitWrites();
+    open.useBinding(folder);
+    awaitWrites();
+    open.protocol.patch("{\"access\":{\"anonymous\":null}}");
+    open.protocol.await(
+        "the end of anonymous access", () -> open.condition("Open", "status").equals("False"));
+    awaitWrites();
+    stopWriters();
+
+    open.requireKeys();
+    assertEquals(List.of(), open.http.failures());
+    assertEquals(pods, open.planAndPods());
+    try (SwitchingTransport anonymous = new SwitchingTransport(cluster)) {
+      String url = "http://" + open.protocol.serviceAddress() + "/v1/requests/get";
+      assertEquals(401, anonymous.post(url, Map.of(), "{}").status());
+    }
+  }
+
   @Test
   void aPaxosStoreMigratesUnderLoad() throws Exception {
     Release.SIXTH.prepare(cluster, NAMESPACE);
@@ -97,8 +127,10 @@ class UpgradeE2E {
     upgradeCharts();
 
     retained.create();
+    retained.stayOpen();
     followUnderLoad(retained);
     retained.hibernate();
+    hibernated.stayOpen();
     hibernated.wake();
     followUnderLoad(hibernated);
     assertEquals(shards, shards());
@@ -128,6 +160,7 @@ class UpgradeE2E {
     follower.awaitImage(Release.SIXTH.tag());
     follower.awaitReady();
     upgradeCharts();
+    stores.forEach(UpgradedStore::stayOpen);
     follower.awaitCurrent();
     awaitWrites();
     stopWriters();
@@ -137,7 +170,12 @@ class UpgradeE2E {
     sleeper.hibernate();
     sleeper.wake();
     memory.delete();
-    UpgradedStore recreated = start("memory", new NewKeys());
+    UpgradedStore recreated =
+        new UpgradedStore(new KeyValues(cluster, NAMESPACE), "memory", new NewKeys());
+    stores.add(recreated);
+    recreated.stayOpen();
+    recreated.awaitOpen();
+    recreated.writeKeys();
     for (UpgradedStore one : List.of(sleeper, recreated)) {
       one.awaitCurrent();
       one.requireKeys();
@@ -159,7 +197,17 @@ class UpgradeE2E {
     List<String> shards = shards();
     stores.forEach(one -> writers.add(one.startWriter()));
     awaitWrites();
+    List<String> before = stores.stream().map(UpgradedStore::planAndPods).toList();
     upgradeCharts();
+    for (UpgradedStore one : stores) {
+      one.awaitUpgrade("UpgradeBlocked");
+      assertEquals("AccessUndecided", one.condition("Stalled", "reason"));
+    }
+    awaitWrites();
+    assertEquals(before, stores.stream().map(UpgradedStore::planAndPods).toList());
+    stores.forEach(one -> assertEquals(List.of(), one.http.failures()));
+
+    stores.forEach(UpgradedStore::stayOpen);
     for (UpgradedStore one : followers) {
       one.awaitCurrent();
     }
@@ -172,7 +220,7 @@ class UpgradeE2E {
 
   /** Writes to a protocol that has just been started, until it has followed the operator. */
   private void followUnderLoad(UpgradedStore store) throws Exception {
-    store.awaitReady();
+    store.awaitOpen();
     writers.add(store.startWriter());
     store.awaitCurrent();
     awaitWrites();

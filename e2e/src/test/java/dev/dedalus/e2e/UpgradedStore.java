@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.load.Load;
 import dev.dedalus.load.RetryingClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,7 @@ final class UpgradedStore implements AutoCloseable {
 
   private final KeyValues namespace;
   private final NewKeys keys;
+  private final SwitchingTransport transport;
 
   /** Applies the manifest {@code NAME.yaml}, without waiting for the protocol. */
   UpgradedStore(KeyValues namespace, String name, NewKeys keys) {
@@ -33,10 +35,10 @@ final class UpgradedStore implements AutoCloseable {
     this.keys = keys;
     this.protocol = new SecuredProtocol(namespace, name);
     // The Service gets another address when the protocol is created again, so this uses its name.
+    this.transport = new SwitchingTransport(namespace.cluster());
     this.http =
         new RetryingClient(
-            new CurlTransport(
-                namespace.cluster(), 1, List.of("--connect-timeout", "2", "--max-time", "35")),
+            transport,
             List.of("http://" + protocol.host() + ".cluster.local:8080"),
             new RetryingClient.Policy(30, 500, true, false));
     create();
@@ -45,6 +47,25 @@ final class UpgradedStore implements AutoCloseable {
   void create() {
     Path manifest = MANIFESTS.resolve(protocol.name() + ".yaml").toAbsolutePath();
     namespace.kubectl("apply", "--filename", manifest.toString());
+  }
+
+  /** Takes the changelog's step that keeps the clients of an earlier release working. */
+  void stayOpen() {
+    protocol.patch("{\"access\":{\"anonymous\":true,\"from\":" + KeyValues.EVERY_SOURCE + "}}");
+  }
+
+  /** Waits until the routers serve anonymous clients, after {@link #stayOpen}. */
+  void awaitOpen() throws Exception {
+    protocol.await(
+        "open routers",
+        () ->
+            condition("Open", "status").equals("True")
+                && condition("Ready", "status").equals("True"));
+  }
+
+  /** Makes the client send all further requests with the binding. */
+  void useBinding(Path folder) throws IOException {
+    transport.use(protocol.binding(), folder);
   }
 
   /** Deletes the protocol, and waits until its pods are gone. Its volumes remain. */
@@ -109,7 +130,7 @@ final class UpgradedStore implements AutoCloseable {
   }
 
   String condition(String type, String field) {
-    return protocol.status("conditions[?(@.type==\"%s\")].%s".formatted(type, field));
+    return protocol.condition(type, field);
   }
 
   /** The steps of the active plan. */

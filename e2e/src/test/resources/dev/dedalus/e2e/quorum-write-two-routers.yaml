@@ -12,5 +12,8 @@ spec:
       - {name: get, share: 0.5, payloadBytes: 16}
   goals: {maxPods: 8}
   access:
+    # The clients are on the hosts.
+    anonymous: true
+    from: [{ipBlock: {cidr: 0.0.0.0/0}}]
     routers: {min: 2, max: 2}
   durability: {mode: Ephemeral}

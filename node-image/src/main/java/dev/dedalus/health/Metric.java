@@ -409,9 +409,15 @@ public enum Metric implements Registrable {
       COUNTER,
       "dedalus.client.access.denied",
       "cause",
-      "Failed authentications and authorizations, with access rules. The cause is `no"
+      "Failed authentications and authorizations. The cause is `no tls`, `no"
           + " credentials`, `invalid token`, `unknown key`, `wrong audience`, `invalid certificate`,"
           + " `expired` or `forbidden`"),
+  CLIENT_INSECURE_REQUESTS(
+      ROUTER,
+      COUNTER,
+      "dedalus.client.insecure.requests",
+      "Requests without credentials or without TLS, which only `spec.access.anonymous` or"
+          + " `spec.access.plaintext` has admitted"),
   CLIENT_TOKEN_VERIFICATIONS(
       ROUTER,
       COUNTER,

@@ -52,8 +52,8 @@ final class ClientListener {
    * @param port the client port, or 0 for any free port
    * @param accept sets up a new connection
    */
-  ClientListener(EventLoop loop, int port, boolean hasTls, Consumer<SocketChannel> accept) {
-    this.acceptsMax = hasTls ? TLS_ACCEPTS_MAX : ACCEPTS_MAX;
+  ClientListener(EventLoop loop, int port, boolean requiresTls, Consumer<SocketChannel> accept) {
+    this.acceptsMax = requiresTls ? TLS_ACCEPTS_MAX : ACCEPTS_MAX;
     this.loop = loop;
     this.port = port;
     this.initializer =

@@ -23,6 +23,7 @@ import dev.dedalus.router.request.Retirable;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -69,6 +70,9 @@ final class ClientServer implements AutoCloseable {
   private static final long FINISH_MILLIS_MAX = 1_000;
 
   private static final byte[] MAGIC = {'D', 'E', 'D', 'L'};
+
+  /** The type of the first TLS record. Neither a frame nor an HTTP request begins with it. */
+  private static final byte TLS_HANDSHAKE = 22;
 
   private final CorsPolicy cors;
   private final HttpApi http;
@@ -122,7 +126,7 @@ final class ClientServer implements AutoCloseable {
             group.next(), handshakeThread, limits.handshakes(), this::setAccepting);
     this.connections = new DefaultChannelGroup(group.next());
     this.loop = group.next();
-    this.listener = new ClientListener(loop, port, security.hasTls(), this::accept);
+    this.listener = new ClientListener(loop, port, security.requiresTls(), this::accept);
   }
 
   /** Binds the port. The future fails with an {@link IOException} if the port is in use. */
@@ -224,13 +228,11 @@ final class ClientServer implements AutoCloseable {
         security
             .control()
             .map(control -> new ConnectionAccess(control, channel.remoteAddress(), authenticated));
-    if (security.hasTls() || access.isPresent()) {
+    if (security.requiresTls() || access.filter(known -> !known.isAnonymous()).isPresent()) {
       unauthenticated.add(channel);
     }
     if (security.hasTls()) {
-      addTls(
-          channel.pipeline(),
-          chain -> access.ifPresentOrElse(known -> known.presentCertificate(chain), authenticated));
+      channel.pipeline().addLast(new TlsDetector(channel, access));
     }
     channel
         .pipeline()
@@ -238,14 +240,52 @@ final class ClientServer implements AutoCloseable {
         .addLast(new Sniffer(access));
   }
 
-  private void addTls(ChannelPipeline pipeline, Consumer<List<X509Certificate>> established) {
-    HandshakePause pause = new HandshakePause(pipeline.channel(), handshakes);
-    SslHandler tls =
-        new ClientTls(pipeline.channel(), security.engine(), pause, memory.fragments());
-    // The deadline for unauthenticated connections covers the handshake.
-    tls.setHandshakeTimeoutMillis(0);
-    pipeline.addLast(
-        pause, tls, new TlsOutcome(tls.engine(), counters, security.limitedLog(), established));
+  /**
+   * Starts TLS at the first byte. With an access file, a client without TLS continues in plaintext,
+   * so that the router can serve it or tell it what it lacks.
+   */
+  private final class TlsDetector extends ChannelInboundHandlerAdapter {
+    private final Channel channel;
+    private final Optional<ConnectionAccess> access;
+
+    TlsDetector(Channel channel, Optional<ConnectionAccess> access) {
+      this.channel = channel;
+      this.access = access;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+      if (message instanceof ByteBuf in && in.isReadable()) {
+        if (access.isPresent() && in.getByte(in.readerIndex()) != TLS_HANDSHAKE) {
+          access.get().declineTls();
+        } else {
+          addTlsAfter(ctx);
+        }
+        ctx.pipeline().remove(this);
+      }
+      ctx.fireChannelRead(message);
+    }
+
+    private void addTlsAfter(ChannelHandlerContext ctx) {
+      unauthenticated.add(channel);
+      HandshakePause pause = new HandshakePause(channel, handshakes);
+      SslHandler tls = new ClientTls(channel, security.engine(), pause, memory.fragments());
+      // The deadline for unauthenticated connections covers the handshake.
+      tls.setHandshakeTimeoutMillis(0);
+      TlsOutcome outcome =
+          new TlsOutcome(tls.engine(), counters, security.limitedLog(), this::established);
+      ctx.pipeline()
+          .addAfter(ctx.name(), null, outcome)
+          .addAfter(ctx.name(), null, tls)
+          .addAfter(ctx.name(), null, pause);
+    }
+
+    private void established(List<X509Certificate> chain) {
+      access.ifPresent(known -> known.presentCertificate(chain));
+      if (access.map(ConnectionAccess::isAnonymous).orElse(true)) {
+        unauthenticated.remove(channel);
+      }
+    }
   }
 
   /** Detects the protocol from the first bytes and installs its handlers. */

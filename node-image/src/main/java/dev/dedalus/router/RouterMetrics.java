@@ -122,6 +122,7 @@ final class RouterMetrics {
         .control()
         .ifPresent(control -> {
           Metric.CLIENT_TOKEN_VERIFICATIONS.count(registry, control.verifications());
+          Metric.CLIENT_INSECURE_REQUESTS.count(registry, control.insecureRequests());
           for (Rejection.Cause cause : Rejection.Cause.values()) {
             Metric.CLIENT_ACCESS_DENIED.count(
                 registry, control.rejections(cause), "cause", cause.label());

@@ -23,8 +23,11 @@ final class UnauthenticatedConnections {
     this.counters = counters;
   }
 
-  /** Starts the deadline of a new connection. */
+  /** Starts the deadline of a connection, unless it has one. */
   void add(Channel channel) {
+    if (deadlines.containsKey(channel)) {
+      return;
+    }
     if (deadlines.size() >= limits.unauthenticated()) {
       closeOldest();
     }

@@ -90,7 +90,7 @@ class BinaryAuthenticationIT extends SecuredRouterFixture {
         RefusalReason.UNREACHABLE,
         "not issued by a trusted CA",
         ClientSecurity.tls(files.directory.resolve("ca.crt")));
-    assertNotConnected(RefusalReason.UNREACHABLE, "may require TLS", ClientSecurity.NONE);
+    assertNotConnected(RefusalReason.UNAUTHENTICATED, "requires TLS", ClientSecurity.NONE);
     assertNotConnected(
         RefusalReason.UNAUTHENTICATED,
         "is missing",

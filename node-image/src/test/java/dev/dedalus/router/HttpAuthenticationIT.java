@@ -4,7 +4,6 @@ import static dev.dedalus.router.SecuredPort.assertContains;
 import static dev.dedalus.router.SecuredPort.assertStatus;
 import static dev.dedalus.router.SecuredPort.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -177,16 +176,18 @@ class HttpAuthenticationIT extends SecuredRouterFixture {
   }
 
   @Test
-  void plaintextAndOldTlsGetNothing() throws IOException {
+  void plaintextAndOldTlsAreRefused() throws IOException {
     try (RawSocket plain = new RawSocket(router.port());
         SSLSocket old = files.socket(router.port())) {
-      assertFalse(plain.send(command(files.bearer("shop/web"), "x")).readAll().contains("HTTP"));
+      String response = plain.send(command(files.bearer("shop/web"), "x")).readAll();
+      assertStatus(401, response);
+      assertContains("this router requires TLS", response);
       old.setEnabledProtocols(new String[] {"TLSv1.2"});
       assertThrows(IOException.class, old::startHandshake);
     }
     assertStatus(401, exchange(command("", "x")));
-    assertEquals(2, router.counters.handshakeFailures.get());
-    assertContains("does not speak TLS", files.logged.getFirst());
+    assertEquals(1, router.counters.handshakeFailures.get());
+    assertEquals(1, security.control().orElseThrow().rejections(Cause.NO_TLS).get());
     assertEquals(0, router.sessions.size());
   }
 

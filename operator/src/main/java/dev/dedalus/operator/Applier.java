@@ -124,7 +124,8 @@ final class Applier {
         fetched,
         observed.pods(),
         observed.answers(),
-        decision.action());
+        decision.action(),
+        services.settings().nodeImage());
   }
 
   /** Steps 4 to 6. */

@@ -8,12 +8,13 @@ import dev.dedalus.crds.Access;
 import java.util.List;
 
 /**
- * Applies the sources and the access rules of a spec whose plan waits, so that a revocation never
- * waits with it. Neither change restarts a pod. Adding or removing {@code rules} as a whole does,
- * and so it waits.
+ * Applies the sources and the credentials of a spec whose plan waits, so that a revocation never
+ * waits with it. None of these changes restarts a pod.
  */
 final class CurrentAccess {
   private static final List<String> CALLERS = List.of("serviceAccounts", "certificateNames");
+  private static final List<String> FIELDS =
+      List.of("from", "anonymous", "plaintext", "token", "rules", "audience");
 
   private CurrentAccess() {}
 
@@ -24,8 +25,9 @@ final class CurrentAccess {
    */
   static ObjectNode applyTo(ObjectNode earlier, ObjectNode current, List<String> requests) {
     ObjectNode settings = earlier.deepCopy();
-    if (current.at("/access/from") instanceof ArrayNode sources) {
-      settings.withObjectProperty("access").set("from", sources);
+    ObjectNode access = settings.withObjectProperty("access").without(FIELDS);
+    if (current.path("access") instanceof ObjectNode given) {
+      access.setAll(given.deepCopy().retain(FIELDS));
     }
     if (earlier.at("/access/rules") instanceof ArrayNode before
         && current.at("/access/rules") instanceof ArrayNode wanted) {
@@ -37,7 +39,7 @@ final class CurrentAccess {
           .filter(rule -> CALLERS.stream().anyMatch(kind -> !rule.path(kind).isEmpty()))
           .limit(Math.max(0, Access.RULES_MAX - wanted.size()))
           .forEach(rules::add);
-      settings.withObjectProperty("access").set("rules", rules);
+      access.set("rules", rules);
     }
     return settings;
   }

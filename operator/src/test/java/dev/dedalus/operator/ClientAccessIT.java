@@ -3,6 +3,7 @@ package dev.dedalus.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.crds.status.ConditionType;
+import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 @NeedsCluster
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClientAccessIT {
+  private static final String ANONYMOUS = "access: {anonymous: true}";
   private static final String SOURCES =
       """
       [{"podSelector":{}},\
@@ -41,11 +43,13 @@ class ClientAccessIT {
   }
 
   @Test
-  void changingTheSourcesChangesOnlyThePolicy() throws InterruptedException {
+  void changingTheAccessRestartsNoPod() throws InterruptedException {
     fixture.apply("store", OperatorFixture.ECHO);
     fixture.makeReady("store");
-    assertEquals(List.of("[]"), clientRules("store"));
-    assertEquals("True", open("store"));
+    assertEquals(List.of("[{\"podSelector\":{}}]"), clientRules("store"));
+    assertEquals("False", open("store"));
+    assertEquals(
+        new ProtocolStatus.Binding("store-app"), fixture.protocol("store").getStatus().binding());
     List<Long> generations = setGenerations("store");
 
     change("store", "access: {from: " + SOURCES + "}");
@@ -59,6 +63,8 @@ class ClientAccessIT {
     assertEquals(List.of(), clientRules("store"));
 
     change("store", "access: {from: [{namespaceSelector: {}}]}");
+    assertEquals("False", open("store"));
+    change("store", "access: {anonymous: true}");
     assertEquals("True", open("store"));
 
     assertEquals(generations, setGenerations("store"));
@@ -70,22 +76,22 @@ class ClientAccessIT {
   @Test
   @Tag("slow-operator")
   void anOperatorThatRefusesOpenProtocolsStopsNone() {
-    fixture.apply("running", OperatorFixture.ECHO);
+    fixture.apply("running", OperatorFixture.ECHO + ANONYMOUS);
     fixture.makeReady("running");
     fixture.stopOperator();
     fixture.refusesOpenProtocols = true;
     fixture.startOperator();
     try {
-      fixture.apply("new", OperatorFixture.ECHO);
+      fixture.apply("new", OperatorFixture.ECHO + ANONYMOUS);
       fixture.await("new", ConditionType.Stalled, Reason.OpenAccessRefused);
       assertEquals(List.of(), fixture.objects("new"));
 
-      change("running", "access: {service: {annotations: {still: managed}}}");
+      change("running", "access: {anonymous: true, service: {annotations: {still: managed}}}");
       assertEquals("True", open("running"));
 
       change("running", "access: {from: []}");
       List<Long> generations = setGenerations("running");
-      fixture.apply("running", OperatorFixture.ECHO);
+      fixture.apply("running", OperatorFixture.ECHO + ANONYMOUS);
       fixture.await("running", ConditionType.Stalled, Reason.OpenAccessRefused);
       assertEquals(List.of(), clientRules("running"));
       assertEquals("False", open("running"));

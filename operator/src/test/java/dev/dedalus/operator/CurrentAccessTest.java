@@ -30,10 +30,13 @@ class CurrentAccessTest {
   }
 
   @Test
-  void openingAndEnablingWait() throws IOException {
-    String closed = EARLIER + ", from: []";
-    assertEquals(settings(closed), inForce(closed, "", "get", "put"));
-    assertEquals(settings(""), inForce("", EARLIER, "get", "put"));
+  void everyChangeThatRestartsNoPodApplies() throws IOException {
+    String open = "anonymous: true, plaintext: true, from: [{namespaceSelector: {}}]";
+    assertEquals(settings(""), inForce(open, "", "get", "put"));
+    assertEquals(settings(EARLIER), inForce("", EARLIER, "get", "put"));
+    assertEquals(
+        settings("token: {revision: 1}"),
+        inForce(EARLIER, "token: {revision: 1}, tls: {secretName: other}", "get", "put"));
   }
 
   private static ObjectNode inForce(String earlier, String current, String... requests)

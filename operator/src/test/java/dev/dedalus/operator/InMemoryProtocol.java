@@ -269,7 +269,7 @@ public final class InMemoryProtocol {
             action,
             Applied.NOTHING,
             fetched.ownSets(),
-            ClientExposure.of(protocol.getMetadata().getName(), objects)),
+            ClientExposure.of(protocol.getMetadata().getName(), objects, null)),
         Instant.EPOCH);
   }
 

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeProjection;
@@ -146,7 +145,7 @@ final class ProcessKubelet implements AutoCloseable {
     return new Running(pod.getMetadata().getUid(), builder.start(), root);
   }
 
-  /** Writes the plan or the certificates. */
+  /** Writes the plan, the certificates or the access file. */
   private void fill(Volume volume, Path target) throws IOException {
     if (volume.getName().equals("plan")) {
       String name = volume.getConfigMap().getName();
@@ -157,9 +156,17 @@ final class ProcessKubelet implements AutoCloseable {
           resolve(Objects.requireNonNull(plan.getData().get(PlanResource.ADDRESSES))));
     } else if (volume.getProjected() != null) {
       for (VolumeProjection source : volume.getProjected().getSources()) {
-        String name = source.getSecret().getName();
-        Secret secret = client.secrets().inNamespace(namespace).withName(name).require();
-        decode(secret.getData(), target);
+        if (source.getSecret() != null) {
+          String name = source.getSecret().getName();
+          decode(
+              client.secrets().inNamespace(namespace).withName(name).require().getData(), target);
+        } else {
+          String name = source.getConfigMap().getName();
+          ConfigMap map = client.configMaps().inNamespace(namespace).withName(name).require();
+          for (Map.Entry<String, String> file : map.getData().entrySet()) {
+            Files.writeString(target.resolve(file.getKey()), file.getValue());
+          }
+        }
       }
     }
   }

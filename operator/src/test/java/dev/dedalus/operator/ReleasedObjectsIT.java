@@ -20,6 +20,7 @@ import dev.dedalus.testcluster.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -121,6 +122,8 @@ class ReleasedObjectsIT {
         patch(operator, "{\"hibernated\":false}");
       } else if (state == State.RETAINED) {
         operator.client.resource(released.manifest()).inNamespace(operator.namespace).create();
+      } else {
+        decideAccess(released, fixture);
       }
 
       PlanResource stored = requireStoredPlan(released, state, fixture);
@@ -131,6 +134,22 @@ class ReleasedObjectsIT {
       assertEquals(shards(released.protocol()), shards(operator.protocol(NAME)));
       assertTrue(fixture.list(StatefulSet.class).stream().allMatch(ReleasedObjectsIT::isStarted));
     }
+  }
+
+  /** Pods that could start at any time stay as they are, because they have clients. */
+  private static void decideAccess(ReleasedObjects released, VolumeFixture fixture) {
+    OperatorFixture operator = fixture.operator;
+    operator.await(NAME, ConditionType.Stalled, Reason.AccessUndecided);
+    awaitUpToDate(operator, Reason.UpgradeBlocked);
+    assertEquals(
+        podSpecs(released.running(StatefulSet.class)), podSpecs(fixture.list(StatefulSet.class)));
+    patch(operator, "{\"access\":{\"anonymous\":true,\"from\":[{\"podSelector\":{}}]}}");
+  }
+
+  private static Set<PodSpec> podSpecs(List<StatefulSet> sets) {
+    return sets.stream()
+        .map(set -> set.getSpec().getTemplate().getSpec())
+        .collect(Collectors.toSet());
   }
 
   /** No pod is ready yet, so no migration can have begun. */

@@ -2,6 +2,7 @@ package dev.dedalus.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -103,10 +104,18 @@ class TlsIT {
       assertEquals(0, fixture.pods("echo"));
       assertEquals(Set.of("a"), secret(fixture, "echo-tls-ca").keySet());
 
-      fixture.apply("echo", OperatorFixture.ECHO + "tls: {peers: Disabled}");
-      ProtocolResource ready = fixture.makeReady("echo");
-      assertEquals(
-          "TlsDisabled", OperatorFixture.condition(ready, ConditionType.TlsReady).reason());
+      cluster.kubectl(
+          namespace, "create", "secret", "generic", "echo-app", "--from-literal=token=a");
+      cluster.kubectl(namespace, "delete", "secret", "echo-tls-ca");
+      fixture.await(
+          "echo",
+          protocol ->
+              String.valueOf(protocol.getStatus().waitingFor()).contains("the Secret echo-app"));
+      assertEquals(Map.of("token", "a"), secret(fixture, "echo-app"));
+      assertFalse(entry(fixture, "echo-access", "access.json").contains(AccessFile.hash("a")));
+
+      cluster.kubectl(namespace, "delete", "secret", "echo-app");
+      assertNotNull(fixture.makeReady("echo").getStatus().binding());
     }
   }
 
@@ -126,6 +135,7 @@ class TlsIT {
             certificates(secret(fixture, "echo-tls-clients"), "tls.crt").stream().findFirst(),
             List.of(),
             Optional.of(AccessFile.hash(entry(fixture, "echo-access", "access.json"))),
+            false,
             Optional.empty());
     return new TlsStatus.Reported(
         new TlsStatus(Optional.of(peers), Optional.of(clients).filter(_ -> isRouter)));

@@ -6,7 +6,8 @@ package dev.dedalus.cost;
  * a single call.
  *
  * @param tls whether clients connect with TLS
- * @param tokens whether each call has a bearer token
+ * @param tokens whether each call has a ServiceAccount token; that of a binding costs too little to
+ *     count
  */
 public record ClientCalls(ClientTransport transport, boolean tls, boolean tokens) {
   /** Pipelined requests share the costs of TLS and tokens, so the model ignores both. */

@@ -9,6 +9,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /** Reads files that people name on the command line. */
 public final class TextFile {
@@ -41,6 +43,15 @@ public final class TextFile {
       return new SourceText(file.toString(), FileText.of(bytes));
     } catch (FileText.WrongEncodingException e) {
       throw CommandException.input(file + " " + e.sentence());
+    }
+  }
+
+  /** Rejects the first given file that does not exist. */
+  public static void requireExisting(List<Optional<Path>> files) throws CommandException {
+    for (Optional<Path> file : files) {
+      if (file.isPresent() && !Files.isRegularFile(file.get())) {
+        throw CommandException.usage(file.get() + " does not exist, or is not a regular file");
+      }
     }
   }
 }

@@ -18,6 +18,8 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -25,8 +27,10 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -178,6 +182,34 @@ final class Cluster implements AutoCloseable {
         .forEach(
             (node, pod) -> endpoints.put(node, new PodEndpoint(client, namespace(), pod, port)));
     return endpoints;
+  }
+
+  /**
+   * Returns the client port of a ready router that the protocol's Service selects.
+   *
+   * @throws CommandException if there is none
+   */
+  Endpoint router(String protocol) throws CommandException {
+    Service service = find(Service.class, "Service", protocol);
+    var selected =
+        client.pods().inNamespace(namespace()).withLabels(service.getSpec().getSelector());
+    int port = service.getSpec().getPorts().getFirst().getPort();
+    return ask("Pod", () -> selected.list().getItems()).stream()
+        .filter(pod -> !pod.isMarkedForDeletion() && Readiness.isPodReady(pod))
+        .findFirst()
+        .map(pod -> new PodEndpoint(client, namespace(), pod.getMetadata().getName(), port))
+        .orElseThrow(() ->
+            CommandException.failed(
+                protocol + " has no ready router: see " + command("dedalus status " + protocol)));
+  }
+
+  /** Returns the entries of a Secret. */
+  Map<String, byte[]> secret(String name) throws CommandException {
+    Map<String, byte[]> entries = new TreeMap<>();
+    find(Secret.class, "Secret", name)
+        .getData()
+        .forEach((key, text) -> entries.put(key, Base64.getDecoder().decode(text)));
+    return entries;
   }
 
   /** Returns the pods and the claims of a protocol. */

@@ -45,6 +45,7 @@ public final class KubectlCommand implements Callable<Integer> {
     Map<String, Object> commands = new TreeMap<>();
     commands.put("approve", new ApproveCommand(terminal, cluster));
     commands.put("backup", new BackupPodsCommand(terminal, cluster));
+    commands.put("call", new CallRoutersCommand(terminal, cluster, signal));
     commands.put("compare", new ComparePodsCommand(terminal, cluster));
     commands.put("diff", new DiffCommand(terminal, cluster));
     commands.put("explain", new ExplainPlanCommand(terminal, cluster));

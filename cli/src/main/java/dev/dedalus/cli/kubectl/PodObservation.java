@@ -10,7 +10,9 @@ import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cost.ClientCalls;
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.crds.manifest.ManifestReader;
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.inputs.ManifestWorkload;
 import dev.dedalus.plan.Plan;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.List;
@@ -43,12 +45,11 @@ record PodObservation(Deployment deployment, ObservedLoad load) {
           WorkloadObserver.observe(
               name, BenchTarget.observed(ports, plan.placement()), WorkloadObserver.TIME);
       JsonNode spec = Objects.requireNonNullElse(protocol.getSpec(), MissingNode.getInstance());
-      boolean tokens =
-          spec.at("/access/rules")
-              .valueStream()
-              .anyMatch(rule -> !rule.path("serviceAccounts").isEmpty());
       ClientCalls access =
-          new ClientCalls(load.transport(), spec.at("/access/tls").isObject(), tokens);
+          ManifestReader.read("spec", protocol.manifestText())
+              .manifest()
+              .map(manifest -> ManifestWorkload.calls(manifest.protocol().spec(), load.transport()))
+              .orElse(plan.workload().calls());
       Map<String, Double> cores = cores(cluster.pods(active, List.of()), cluster.nodePods(name));
       return new PodObservation(
           new Deployment(

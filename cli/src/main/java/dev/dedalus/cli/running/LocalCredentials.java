@@ -1,6 +1,7 @@
 package dev.dedalus.cli.running;
 
 import dev.dedalus.admin.access.AccessFile;
+import dev.dedalus.admin.access.BindingFiles;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.client.Binding;
@@ -23,16 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The token and the certificate of one local run. The routers' files are in the runtime directory,
  * which only the user can enter.
  */
 public final class LocalCredentials implements AutoCloseable {
-  /** The file of a binding with the token as an HTTP header, for {@code curl -H @FILE}. */
-  public static final String HEADER_FILE = "header";
-
   /** The keys are deleted when the run ends, and nothing renews them before. */
   private static final Duration LIFETIME = Duration.ofDays(3_650);
 
@@ -151,15 +148,7 @@ public final class LocalCredentials implements AutoCloseable {
 
   /** Returns the contents of the binding's files, by their names. */
   public Map<String, String> binding(URI url) {
-    Map<String, String> entries = new TreeMap<>();
-    entries.put("type", "dedalus");
-    entries.put(Binding.URI_FILE, url.toString());
-    entries.put("host", url.getHost());
-    entries.put("port", String.valueOf(url.getPort()));
-    entries.put(HEADER_FILE, token.map("Authorization: Bearer "::concat).orElse(""));
-    token.ifPresent(text -> entries.put(Binding.TOKEN_FILE, text));
-    authority.ifPresent(text -> entries.put(Binding.CA_FILE, text));
-    return entries;
+    return BindingFiles.of(url, token, authority);
   }
 
   @Override

@@ -48,6 +48,8 @@ public final class StatusTable {
     Double predicted = status.predictedThroughput();
     fact(text, "predicted", predicted == null ? null : Numbers.whole(predicted) + " requests/s");
     fact(text, "clients connect to", String.join(", ", status.endpoints()));
+    ProtocolStatus.Binding binding = status.binding();
+    fact(text, "binding in Secret", binding == null ? null : binding.name());
     TlsSummary tls = status.tls();
     if (tls != null) {
       fact(text, "CAs for clients in ConfigMap", tls.caBundle());

@@ -91,7 +91,7 @@ class AuthenticationPageIT {
           call("--token-file @token " + store.url() + " put --from @rows.csv").out());
       assertFails(3, "not issued by a trusted CA", store.call("kv", "get", "hello"));
       String plaintext = store.url().replace("https:", "http:");
-      assertFails(3, "may require TLS", store.call(plaintext, "get", "hello"));
+      assertFails(3, "this router requires TLS", store.call(plaintext, "get", "hello"));
     }
   }
 

@@ -128,7 +128,7 @@ class ShopIT {
         new ProcessBuilder(
                 "python3",
                 CliProcess.ROOT + "/crds/samples/workers/shop.py",
-                shop.url(),
+                shop.description().path("binding").asText(),
                 "http://127.0.0.1:" + payments.getAddress().getPort())
             .start();
     try {

@@ -34,7 +34,7 @@ public enum ConditionType {
   Paused("`spec.paused` is true, so the operator does not change the protocol."),
   Hibernated("`spec.hibernated` is true, and all pods have stopped."),
   Open(
-      "Every pod in the cluster can send requests to the protocol. This condition does not"
+      "The routers serve clients without credentials. This condition does not"
           + " affect readiness.");
 
   private final String meaning;

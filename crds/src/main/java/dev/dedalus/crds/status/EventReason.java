@@ -84,7 +84,10 @@ public enum EventReason {
       Type.EITHER,
       "The new CA signs the certificates. It is a warning if the operator could not wait for"
           + " all pods."),
-  CaReplaced(Type.NORMAL, "The old CA has left the trust bundle.");
+  CaReplaced(Type.NORMAL, "The old CA has left the trust bundle."),
+  TokenRotated(
+      Type.NORMAL,
+      "The binding has a new token. Routers accept the previous one for the grace period.");
 
   /** The Kubernetes type of the event. */
   enum Type {

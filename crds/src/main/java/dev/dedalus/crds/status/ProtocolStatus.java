@@ -110,13 +110,17 @@ public record ProtocolStatus(
     @JsonPropertyDescription(
             "The permissions in `spec.plan` that a change has already used: `Recreate`, and entries"
                 + " of `discard`. They have no effect until you remove them and add them again.")
-        List<String> usedPermissions) {
+        List<String> usedPermissions,
+    @JsonPropertyDescription(
+            "The Secret with the address and the credentials for clients, in the layout of Service"
+                + " Binding.")
+        @Nullable Binding binding) {
 
   /** Nothing was looked at yet. */
   public static final ProtocolStatus NONE =
       new ProtocolStatus(
           -1, List.of(), null, null, null, List.of(), null, List.of(), List.of(), null, null, null,
-          null, null, null, null, null, null, null, null, null, null, List.of());
+          null, null, null, null, null, null, null, null, null, null, List.of(), null);
 
   @SuppressWarnings("NullAway") // what a document leaves out is null
   public ProtocolStatus {
@@ -145,6 +149,13 @@ public record ProtocolStatus(
     Copy copy = new Copy();
     copy.conditions = all;
     copy.tls = summary;
+    return copy.build();
+  }
+
+  /** Returns a copy that names the Secret of the binding. */
+  public ProtocolStatus withBinding(String secret) {
+    Copy copy = new Copy();
+    copy.binding = new Binding(secret);
     return copy.build();
   }
 
@@ -247,6 +258,10 @@ public record ProtocolStatus(
         .findFirst();
   }
 
+  /** A reference to the Secret for clients. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Binding(@JsonPropertyDescription("The name of the Secret.") String name) {}
+
   /** A part of the active plan. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -337,6 +352,7 @@ public record ProtocolStatus(
     @Nullable Long queuedGeneration = queuedGeneration();
     @Nullable String deployment = deployment();
     List<String> usedPermissions = usedPermissions();
+    @Nullable Binding binding = binding();
 
     ProtocolStatus build() {
       return new ProtocolStatus(
@@ -362,7 +378,8 @@ public record ProtocolStatus(
           initializedVolumes,
           queuedGeneration,
           deployment,
-          usedPermissions);
+          usedPermissions,
+          binding);
     }
   }
 }

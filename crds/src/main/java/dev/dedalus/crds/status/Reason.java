@@ -149,9 +149,15 @@ public enum Reason {
       "Raise the limit to the size in the message or more, or delete data."),
   OpenAccessRefused(
       Stalled,
-      "The spec would open the protocol to every pod, and the operator is configured to"
+      "The spec would open the protocol to anonymous clients, and the operator is configured to"
           + " refuse that.",
-      "List the clients in [`spec.access.from`](../operate/security.md)."),
+      "Remove `spec.access.anonymous`, and give the clients the [binding](../operate/authentication.md#the-binding)."),
+  AccessUndecided(
+      Stalled,
+      "The protocol runs as release 0.6.0 started it, and the current defaults for access could cut"
+          + " off its clients. The pods keep running unchanged.",
+      "Set the fields in the message. See [Close an open"
+          + " protocol](../operate/authentication.md#close-an-open-protocol)."),
   NameTaken(
       Stalled,
       "The operator needs to create an object, but an object with that name has another"
@@ -417,12 +423,14 @@ public enum Reason {
       "Wait. `Ready` says what the operator is waiting for."),
   AnySourceAdmitted(
       Open,
-      "The routers' NetworkPolicy admits every source, or is missing.",
-      "List the clients in [`spec.access.from`](../operate/security.md)."),
+      "The routers need no credentials, and their NetworkPolicy admits every source or is missing.",
+      "[Close the protocol](../operate/authentication.md#close-an-open-protocol)."),
   SourcesRestricted(
-      Open, "The routers' NetworkPolicy admits only the sources in `spec.access.from`."),
+      Open,
+      "The routers need no credentials. Only their NetworkPolicy restricts clients, if the cluster enforces it.",
+      "[Close the protocol](../operate/authentication.md#close-an-open-protocol)."),
   CallersAuthenticated(
-      Open, "Every source can connect, but the routers enforce `spec.access.rules`."),
+      Open, "The routers require the binding's token, or enforce `spec.access.rules`."),
   NotRunning(Open, "The protocol has no pods yet.");
 
   /** The condition under which the manual lists the reason. Other conditions can repeat it. */

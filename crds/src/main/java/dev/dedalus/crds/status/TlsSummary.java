@@ -31,4 +31,27 @@ public record TlsSummary(
     @JsonPropertyDescription(
             "The audience that callers' ServiceAccount tokens must have. The field is absent"
                 + " without `spec.access.rules`.")
-        @Nullable String audience) {}
+        @Nullable String audience,
+    @JsonPropertyDescription(
+            "The credentials that clients need: `Token`, `Rules`, or `None` for as long as a router"
+                + " serves clients without any.")
+        @Nullable Authentication authentication,
+    @JsonPropertyDescription("The `spec.access.token.revision` of the token in the binding.")
+        @Nullable Integer tokenRevision,
+    @JsonPropertyDescription(
+            "The time until which routers accept the previous token. The field is absent except"
+                + " in the grace period of a rotation.")
+        @Nullable String previousTokenExpiry) {
+
+  /** The credentials that clients need. */
+  public enum Authentication {
+    None,
+    Token,
+    Rules
+  }
+
+  /** Whether all routers require credentials. */
+  public boolean requiresCredentials() {
+    return authentication != null && authentication != Authentication.None;
+  }
+}

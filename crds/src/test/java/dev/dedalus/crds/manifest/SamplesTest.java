@@ -23,7 +23,7 @@ class SamplesTest {
         Manifest manifest = result.manifest().orElseThrow();
         assertEquals(
             sample.getFileName().toString(), manifest.protocol().metadata().name() + ".yaml");
-        assertFalse(manifest.protocol().spec().access().admitsEverySource(), sample.toString());
+        assertFalse(manifest.protocol().spec().access().admitsAnonymous(), sample.toString());
         boolean remembers = !manifest.protocol().metadata().name().matches("benchmark-.*|voting.*");
         assertEquals(
             remembers ? Durability.Mode.Log : Durability.Mode.Ephemeral,

@@ -33,7 +33,13 @@ public final class AccessControl {
       new Rejection(
           Cause.NO_CREDENTIALS,
           "this router requires the token of the protocol's binding, in the header Authorization:"
-              + " Bearer TOKEN. To serve clients without it, start the protocol with --anonymous");
+              + " Bearer TOKEN. To serve clients without it, set spec.access.anonymous, or start a"
+              + " local protocol with --anonymous");
+  private static final Rejection NO_TLS =
+      new Rejection(
+          Cause.NO_TLS,
+          "this router requires TLS; connect with https, and use the protocol's binding. To serve"
+              + " other clients, set spec.access.anonymous or spec.access.plaintext");
   private static final Rejection EXPIRED =
       new Rejection(
           Cause.EXPIRED,
@@ -45,6 +51,7 @@ public final class AccessControl {
   private final RateLimitedLog log;
   private final TokenCache tokens = new TokenCache();
   private final SingleWriterCounter verifications = new SingleWriterCounter();
+  private final SingleWriterCounter insecureRequests = new SingleWriterCounter();
   private final Map<Cause, SingleWriterCounter> rejections = new EnumMap<>(Cause.class);
   private AccessPolicy policy;
   private Optional<TrustBundle> authorities;
@@ -78,6 +85,11 @@ public final class AccessControl {
     return verifications;
   }
 
+  /** Returns the counter of the requests that were admitted without credentials or without TLS. */
+  public SingleWriterCounter insecureRequests() {
+    return insecureRequests;
+  }
+
   /** Returns the counter of the rejections with a cause. */
   public SingleWriterCounter rejections(Cause cause) {
     return Objects.requireNonNull(rejections.get(cause));
@@ -92,6 +104,7 @@ public final class AccessControl {
     AccessPolicy latest = policies.get();
     if (latest != policy) {
       if (!latest.verifier().equals(policy.verifier())
+          || latest.file().anonymous() != policy.file().anonymous()
           || !latest.bindingTokens().equals(policy.bindingTokens())) {
         tokens.clear();
         generation++;
@@ -107,8 +120,26 @@ public final class AccessControl {
   }
 
   /** Returns the rejection of a client that has presented nothing. */
-  Rejection noCredentials() {
+  private Rejection noCredentials() {
     return policy.bindingTokens().isEmpty() ? NO_CREDENTIALS : NO_BINDING_TOKEN;
+  }
+
+  /** Returns whether the latest access file admits clients without credentials. */
+  public boolean isAnonymous() {
+    return policies.get().file().anonymous();
+  }
+
+  /** Returns the rejection of a connection without TLS, unless the access file admits it. */
+  @Nullable Rejection plaintextRejection() {
+    return policy.file().plaintext() ? null : NO_TLS;
+  }
+
+  /** Verifies the certificates of a client without a token, which may be none. */
+  Verdict verifyWithoutToken(List<X509Certificate> chain) {
+    if (policy.file().anonymous()) {
+      return Caller.ANONYMOUS;
+    }
+    return chain.isEmpty() ? noCredentials() : verifyCertificate(chain);
   }
 
   /** Verifies a token, or finds it in the cache. */
@@ -116,6 +147,9 @@ public final class AccessControl {
     TokenCache.Key key = TokenCache.Key.of(token);
     if (policy.bindingTokens().contains(key)) {
       return Caller.BINDING;
+    }
+    if (policy.file().anonymous()) {
+      return Caller.ANONYMOUS;
     }
     if (policy.verifier().isEmpty()) {
       return policy.bindingTokens().isEmpty() ? NO_TOKENS : OTHER_TOKEN;
@@ -135,7 +169,7 @@ public final class AccessControl {
 
   /** Verifies the chain of a client that has proved possession of its key. */
   @SuppressWarnings("JavaUtilDate") // the JDK's type for a certificate's times
-  Verdict verifyCertificate(List<X509Certificate> chain) {
+  private Verdict verifyCertificate(List<X509Certificate> chain) {
     if (authorities.isEmpty()) {
       return new Rejection(Cause.INVALID_CERTIFICATE, "this router trusts no client CA");
     }
@@ -163,6 +197,9 @@ public final class AccessControl {
     }
     if (hasExpired(caller)) {
       return EXPIRED;
+    }
+    if (caller.equals(Caller.ANONYMOUS) && !policy.file().anonymous()) {
+      return noCredentials();
     }
     return policy.rules().names(caller)
         ? caller

@@ -19,11 +19,17 @@ public record Caller(String name, String group, long expiresMillis) implements V
   static final Caller BINDING = new Caller("binding", "binding", Long.MAX_VALUE);
 
   /**
+   * A client without valid credentials, where the access file admits it. It has the binding's name,
+   * so its connections and sessions remain its own when it starts to send the token.
+   */
+  static final Caller ANONYMOUS = new Caller(BINDING.name, "anonymous", Long.MAX_VALUE);
+
+  /**
    * Returns the name to which the caller's sessions and idempotency keys belong. Those of the
    * binding belong to nobody, as on an open router, so a retry across the switch runs only once.
    */
   public Optional<String> scope() {
-    return equals(BINDING) ? Optional.empty() : Optional.of(name);
+    return name.equals(BINDING.name) ? Optional.empty() : Optional.of(name);
   }
 
   static Caller ofServiceAccount(String namespace, String account, long expiresMillis) {

@@ -120,6 +120,11 @@ public final class ClientPortSecurity implements AutoCloseable {
     return tls.isPresent();
   }
 
+  /** Returns whether the port has TLS, and at present serves no client without it. */
+  public boolean requiresTls() {
+    return hasTls() && policy.filter(file -> file.current().file().plaintext()).isEmpty();
+  }
+
   /** Creates the TLS engine of a new connection, with the current certificate. */
   public SSLEngine engine() {
     return tls.orElseThrow().current().engine();
@@ -153,6 +158,7 @@ public final class ClientPortSecurity implements AutoCloseable {
                 .map(TlsStatus.Certificate::of)
                 .toList(),
             policy.map(file -> file.current().hash()),
+            control.filter(AccessControl::isAnonymous).isPresent(),
             reloaders()
                 .flatMap(reloader -> reloader.error().stream())
                 .reduce((first, second) -> first + "; " + second)));

@@ -27,6 +27,9 @@ public final class ConnectionAccess {
 
   private int generation;
 
+  /** Whether the port has TLS, and the client does not use it. */
+  private boolean isPlaintext;
+
   /**
    * Starts without credentials.
    *
@@ -44,6 +47,16 @@ public final class ConnectionAccess {
   public void presentCertificate(List<X509Certificate> certificates) {
     chain = List.copyOf(certificates);
     verified = null;
+  }
+
+  /** Records that the client has not started the TLS that the port offers. */
+  public void declineTls() {
+    isPlaintext = true;
+  }
+
+  /** Returns whether the router admits clients without credentials. */
+  public boolean isAnonymous() {
+    return control.isAnonymous();
   }
 
   /** Records the first token of a binary connection. */
@@ -68,7 +81,7 @@ public final class ConnectionAccess {
     } else {
       spare = replacement;
     }
-    return control.admit(verdict);
+    return admit(verdict);
   }
 
   /** Returns the caller that the connection's own credentials identify at present. */
@@ -78,19 +91,22 @@ public final class ConnectionAccess {
       generation = latest;
       verified = verify();
     }
-    return control.admit(verified);
+    return admit(verified);
   }
 
   /** Returns the caller that the token of one HTTP request identifies. */
   public Verdict callerOf(String bearerToken) {
     var _ = control.refresh();
-    return control.admit(control.verifyToken(bearerToken));
+    return admit(control.verifyToken(bearerToken));
   }
 
   /** Returns the caller again if it may send a request now, and otherwise the rejection. */
   public Verdict authorize(Caller caller, String request) {
     var _ = control.refresh();
-    Verdict admitted = control.admit(caller);
+    Verdict admitted = admit(caller);
+    if (admitted instanceof Caller && (isPlaintext || caller.equals(Caller.ANONYMOUS))) {
+      control.insecureRequests().increment();
+    }
     return admitted instanceof Rejection || control.allows(caller, request)
         ? admitted
         : new Rejection(
@@ -107,6 +123,11 @@ public final class ConnectionAccess {
     control.record(rejection, client);
   }
 
+  private Verdict admit(Verdict verdict) {
+    Rejection rejection = isPlaintext ? control.plaintextRejection() : null;
+    return rejection != null ? rejection : control.admit(verdict);
+  }
+
   private Verdict verify() {
     if (spare != null
         && control.verifyToken(spare) instanceof Caller caller
@@ -115,9 +136,6 @@ public final class ConnectionAccess {
       spare = null;
       return caller;
     }
-    if (token != null) {
-      return control.verifyToken(token);
-    }
-    return chain.isEmpty() ? control.noCredentials() : control.verifyCertificate(chain);
+    return token != null ? control.verifyToken(token) : control.verifyWithoutToken(chain);
   }
 }

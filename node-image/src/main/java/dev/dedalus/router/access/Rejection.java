@@ -12,6 +12,7 @@ import java.util.Locale;
 public record Rejection(Cause cause, String detail) implements Verdict {
   /** The causes that the metrics distinguish. */
   public enum Cause {
+    NO_TLS,
     NO_CREDENTIALS,
     INVALID_TOKEN,
     UNKNOWN_KEY,

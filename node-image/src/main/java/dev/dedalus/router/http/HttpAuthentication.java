@@ -98,9 +98,10 @@ public final class HttpAuthentication extends ChannelInboundHandlerAdapter {
       return access.caller();
     }
     String value = given.getFirst();
-    return given.size() == 1 && value.regionMatches(true, 0, BEARER, 0, BEARER.length())
-        ? access.callerOf(value.substring(BEARER.length()).strip())
-        : NOT_BEARER;
+    if (given.size() == 1 && value.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+      return access.callerOf(value.substring(BEARER.length()).strip());
+    }
+    return access.isAnonymous() ? access.caller() : NOT_BEARER;
   }
 
   private static boolean isPreflight(HttpRequest head) {

@@ -180,7 +180,7 @@ record Problem(
     return switch (rejection.cause()) {
       case INVALID_TOKEN, UNKNOWN_KEY, WRONG_AUDIENCE, EXPIRED ->
           unauthenticated(rejection.detail(), "Bearer error=\"invalid_token\"");
-      case NO_CREDENTIALS, INVALID_CERTIFICATE, FORBIDDEN ->
+      case NO_TLS, NO_CREDENTIALS, INVALID_CERTIFICATE, FORBIDDEN ->
           of(new Answer.Refused(rejection.reason(), rejection.detail()));
     };
   }

@@ -93,7 +93,7 @@ class AccessControlTest {
 
   private void admitTokens(String... tokens) {
     List<String> hashes = Stream.of(tokens).map(AccessFile::hash).toList();
-    String file = new AccessFile(Optional.empty(), hashes, List.of()).toJson();
+    String file = new AccessFile(Optional.empty(), hashes, List.of(), false, false).toJson();
     policy = AccessPolicy.parse(file, Optional.of(policy));
   }
 

@@ -19,18 +19,15 @@ public final class ClientIngress {
 
   /** Returns no rule for an empty list, because a rule without peers admits every source. */
   static List<NetworkPolicyIngressRule> of(Access access) {
-    List<ClientSource> sources = access.from();
+    List<ClientSource> sources = access.fromOrDefault();
     NetworkPolicyIngressRuleBuilder rule =
         new NetworkPolicyIngressRuleBuilder().withPorts(NetworkPolicies.port("TCP", Ports.CLIENTS));
-    if (sources == null) {
-      return List.of(rule.build());
-    }
     return sources.isEmpty()
         ? List.of()
         : List.of(rule.withFrom(sources.stream().map(ClientIngress::peer).toList()).build());
   }
 
-  /** The counterpart of {@link Access#admitsEverySource} for a policy that is in force. */
+  /** Returns whether a policy lets all pods or all addresses reach the client port. */
   public static boolean admitsEverySource(NetworkPolicy policy) {
     return policy.getSpec().getIngress().stream()
         .filter(ClientIngress::coversClientPort)

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.fetch;
 
+import dev.dedalus.crds.status.TlsSummary;
 import dev.dedalus.operator.build.ClientIngress;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.build.ObjectNames;
@@ -7,62 +8,49 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Which sources can connect to a protocol's routers now. It follows from the objects and not from
- * the spec, which is not applied while it is paused, invalid or refused.
+ * Which clients can use a protocol's routers now. It follows from the objects and from the routers'
+ * reports, and not from the spec, which is not applied while it is paused, invalid or refused.
  */
 public enum ClientExposure {
-  /** The routers' NetworkPolicy admits every source. */
+  /** Clients need no credentials, and the routers' NetworkPolicy admits every source. */
   EVERY_SOURCE,
-  /** The protocol has pods, but its routers have no NetworkPolicy. */
+  /** Clients need no credentials, and the routers have no NetworkPolicy. */
   NO_POLICY,
-  /** The routers' NetworkPolicy admits only some sources, or none. */
+  /** Clients need no credentials, and the routers' NetworkPolicy admits only some sources. */
   RESTRICTED,
-  /** Every source can connect, and all routers have access rules. */
+  /** All routers require credentials. */
   AUTHENTICATED,
-  /** Like {@link #AUTHENTICATED}, but a rolling update has not replaced all routers yet. */
-  AUTHENTICATED_AFTER_UPDATE,
-  /** The protocol has no pods yet. */
+  /** The protocol has no routers yet. */
   NOT_RUNNING;
 
-  /** Determines the exposure from a protocol's StatefulSets and NetworkPolicies. */
-  public static ClientExposure of(String protocol, List<? extends HasMetadata> objects) {
-    if (objects.stream().noneMatch(StatefulSet.class::isInstance)) {
+  /** Determines the exposure from a protocol's StatefulSets, NetworkPolicies and TLS status. */
+  public static ClientExposure of(
+      String protocol, List<? extends HasMetadata> objects, @Nullable TlsSummary tls) {
+    if (objects.stream().noneMatch(ClientExposure::isRouterSet)) {
       return NOT_RUNNING;
+    }
+    if (tls != null && tls.requiresCredentials()) {
+      return AUTHENTICATED;
     }
     String name = new ObjectNames(protocol).routers();
     for (HasMetadata object : objects) {
       if (object instanceof NetworkPolicy policy && policy.getMetadata().getName().equals(name)) {
-        return ClientIngress.admitsEverySource(policy)
-            ? ofRouters(objects).orElse(EVERY_SOURCE)
-            : RESTRICTED;
+        return ClientIngress.admitsEverySource(policy) ? EVERY_SOURCE : RESTRICTED;
       }
     }
-    return ofRouters(objects).orElse(NO_POLICY);
+    return NO_POLICY;
   }
 
-  /** Returns empty unless the routers of all plans have access rules. */
-  private static Optional<ClientExposure> ofRouters(List<? extends HasMetadata> objects) {
-    List<StatefulSet> routers =
-        objects.stream()
-            .filter(StatefulSet.class::isInstance)
-            .map(StatefulSet.class::cast)
-            .filter(set ->
-                "router"
-                    .equals(set.getSpec().getSelector().getMatchLabels().get(ObjectLabels.ROLE)))
-            .toList();
-    if (routers.isEmpty()
-        || !routers.stream().map(ClientChecks::of).allMatch(ClientChecks::credentials)) {
-      return Optional.empty();
-    }
-    boolean isCurrent = routers.stream().allMatch(set -> StatefulSetState.of(set).current());
-    return Optional.of(isCurrent ? AUTHENTICATED : AUTHENTICATED_AFTER_UPDATE);
+  private static boolean isRouterSet(HasMetadata object) {
+    return object instanceof StatefulSet set
+        && "router".equals(set.getSpec().getSelector().getMatchLabels().get(ObjectLabels.ROLE));
   }
 
-  /** Returns whether every pod of the cluster can send requests. */
+  /** Returns whether routers serve clients without credentials. */
   public boolean isOpen() {
-    return this == EVERY_SOURCE || this == NO_POLICY;
+    return this != AUTHENTICATED && this != NOT_RUNNING;
   }
 }

@@ -74,7 +74,7 @@ public final class ProtocolStatusWriter {
     Function<List<StatefulSet>, ProtocolStatus> build =
         sets ->
             build(
-                StatusInputs.of(fetched, scaled.validated(), action, applied, sets, exposure()),
+                StatusInputs.of(fetched, scaled.validated(), action, applied, sets, exposure(tls)),
                 tls,
                 scaled.goal(),
                 upgrade,
@@ -185,7 +185,7 @@ public final class ProtocolStatusWriter {
             sets(),
             List.of(),
             Assessment.NONE,
-            exposure());
+            exposure(Optional.empty()));
     Optional<GoalReport> unchanged =
         before.condition(ConditionType.GoalMet).map(_ -> GoalReport.measuring(true));
     ProtocolStatus status =
@@ -252,10 +252,13 @@ public final class ProtocolStatusWriter {
     return context.getSecondaryResourcesAsStream(StatefulSet.class).toList();
   }
 
-  private ClientExposure exposure() {
+  private ClientExposure exposure(Optional<TlsReport> tls) {
     List<HasMetadata> objects = new ArrayList<>(sets());
     objects.addAll(context.getSecondaryResources(NetworkPolicy.class));
-    return ClientExposure.of(protocol.getMetadata().getName(), objects);
+    return ClientExposure.of(
+        protocol.getMetadata().getName(),
+        objects,
+        tls.isPresent() ? tls.get().summary().orElse(null) : protocol.getStatus().tls());
   }
 
   private boolean hasChanged(ProtocolStatus status) {

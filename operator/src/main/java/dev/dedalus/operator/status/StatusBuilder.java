@@ -136,32 +136,27 @@ public final class StatusBuilder {
         inputs.before().initializedVolumes(),
         inputs.before().queuedGeneration(),
         inputs.before().deployment(),
-        inputs.before().usedPermissions());
+        inputs.before().usedPermissions(),
+        inputs.before().binding());
   }
 
   private void open() {
-    boolean wasOpen = inputs.before().trueCondition(ConditionType.Open).isPresent();
-    // The routers that an update has not replaced yet are as open as they were.
-    ClientExposure exposure =
-        wasOpen && inputs.exposure() == ClientExposure.AUTHENTICATED_AFTER_UPDATE
-            ? ClientExposure.EVERY_SOURCE
-            : inputs.exposure();
+    ClientExposure exposure = inputs.exposure();
     Reason reason =
         switch (exposure) {
           case EVERY_SOURCE, NO_POLICY -> Reason.AnySourceAdmitted;
           case RESTRICTED -> Reason.SourcesRestricted;
-          case AUTHENTICATED, AUTHENTICATED_AFTER_UPDATE -> Reason.CallersAuthenticated;
+          case AUTHENTICATED -> Reason.CallersAuthenticated;
           case NOT_RUNNING -> Reason.NotRunning;
         };
     String message =
         switch (exposure) {
-          case EVERY_SOURCE ->
-              "every pod in the cluster can send requests; list the clients in spec.access.from";
-          case NO_POLICY -> "the routers have no NetworkPolicy, so every pod can send requests";
-          case RESTRICTED -> "the routers' NetworkPolicy restricts the sources of requests";
-          case AUTHENTICATED, AUTHENTICATED_AFTER_UPDATE ->
-              "the routers accept only the callers in spec.access.rules";
-          case NOT_RUNNING -> "the protocol has no pods yet";
+          case EVERY_SOURCE -> "every pod in the cluster can send requests without credentials";
+          case NO_POLICY -> "the routers have no NetworkPolicy, and require no credentials";
+          case RESTRICTED ->
+              "the routers require no credentials, and only their NetworkPolicy restricts clients";
+          case AUTHENTICATED -> "the routers require credentials";
+          case NOT_RUNNING -> "the protocol has no routers yet";
         };
     conditions.add(ConditionType.Open, exposure.isOpen(), reason, message);
   }

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Adds {@code status.tls} and the condition {@code TlsReady} to a status. */
+/**
+ * Adds {@code status.tls}, {@code status.binding} and the condition {@code TlsReady} to a status.
+ */
 final class TlsCondition {
   private TlsCondition() {}
 
@@ -34,7 +36,8 @@ final class TlsCondition {
       added.add(ConditionType.TlsReady, reason == Reason.MutualTls, reason, message);
     }
     all.addAll(added.all());
-    return status.withTls(report.get().summary().orElse(null), all);
+    ProtocolStatus withTls = status.withTls(report.get().summary().orElse(null), all);
+    return report.get().binding().map(withTls::withBinding).orElse(withTls);
   }
 
   /** Returns a warning if a problem with certificates has just appeared. */

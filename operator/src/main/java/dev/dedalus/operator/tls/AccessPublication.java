@@ -5,24 +5,23 @@ import dev.dedalus.crds.AccessRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
  * The ConfigMap with the routers' access file.
  *
- * @param hash the hash of the stored file; empty if there are no rules, or the write was refused
+ * @param hash the hash of the stored file; empty if routers mount none, or the write was refused
  */
 record AccessPublication(Optional<String> hash, List<String> problems) {
 
   /** Writes the file if it differs. While the issuer's keys are unavailable, it keeps the last. */
   static AccessPublication write(
-      TlsStore store,
-      TlsNames names,
-      TlsSettings settings,
-      Supplier<Optional<IssuerKeys.Keys>> issuer) {
-    List<AccessRule> rules = settings.rules();
-    if (rules == null) {
+      TlsStore store, TlsNames names, TlsState state, Supplier<Optional<IssuerKeys.Keys>> issuer) {
+    TlsSettings settings = state.settings();
+    List<AccessRule> rules = Objects.requireNonNullElse(settings.rules(), List.of());
+    if (!settings.hasAccessFile()) {
       return new AccessPublication(Optional.empty(), List.of());
     }
     try {
@@ -41,7 +40,7 @@ record AccessPublication(Optional<String> hash, List<String> problems) {
                       keys.isEmpty() ? "reject all tokens" : "use the last known keys"));
         }
       }
-      String text = file(rules, keys, names.audience(settings)).toJson();
+      String text = file(state, rules, keys, names.audience(settings)).toJson();
       if (!stored.equals(Optional.of(text))) {
         store.writeConfigMap(names.access(), Map.of(TlsMounts.ACCESS_FILE, text));
       }
@@ -52,14 +51,18 @@ record AccessPublication(Optional<String> hash, List<String> problems) {
   }
 
   private static AccessFile file(
-      List<AccessRule> rules, Optional<IssuerKeys.Keys> keys, String audience) {
+      TlsState state, List<AccessRule> rules, Optional<IssuerKeys.Keys> keys, String audience) {
+    TlsSettings.Admission admission = state.settings().admission();
     return new AccessFile(
         keys.map(known -> new AccessFile.Tokens(known.issuer(), audience, known.jwks())),
+        state.token().map(TokenRotation::hashes).orElse(List.of()),
         rules.stream()
             .map(rule ->
                 new AccessFile.Rule(
                     rule.serviceAccounts(), rule.certificateNames(), rule.requests()))
-            .toList());
+            .toList(),
+        admission != null && admission.anonymous(),
+        admission != null && admission.plaintext());
   }
 
   private static Optional<IssuerKeys.Keys> keys(String text) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A protocol's StatefulSets and pods, of all plans, and what the pods report. */
 final class Fleet {
@@ -69,6 +70,32 @@ final class Fleet {
     List<TlsStatus.Certificate> wanted =
         authorities.stream().map(TlsStatus.Certificate::of).toList();
     return failing(peers -> peers.authorities().containsAll(wanted));
+  }
+
+  /** Whether every router reports the access file with this hash. */
+  boolean allRoutersHave(Optional<String> accessHash) {
+    return routers()
+        .allMatch(pod -> pod.clients().flatMap(TlsStatus.Clients::accessHash).equals(accessHash));
+  }
+
+  /** Whether a router serves clients without credentials, or will once it runs. */
+  boolean hasAnonymousRouter() {
+    return routerSpecs().anyMatch(pod -> !TlsMounts.hasAccess(pod))
+        || routers()
+            .anyMatch(pod -> pod.clients().filter(TlsStatus.Clients::anonymous).isPresent());
+  }
+
+  /** The specs of the routers that run, and of those that their StatefulSets would start. */
+  Stream<PodSpec> routerSpecs() {
+    return Stream.concat(
+        sets.stream()
+            .filter(set -> TlsNames.isRouter(labels(set)) && StatefulSetState.of(set).wanted() > 0)
+            .map(Fleet::template),
+        routers().map(pod -> pod.pod().getSpec()));
+  }
+
+  private Stream<PodReport> routers() {
+    return pods.stream().filter(pod -> TlsNames.isRouter(pod.labels()));
   }
 
   /** Returns a StatefulSet's pod template, or the spec of a pod that has outlived the set. */

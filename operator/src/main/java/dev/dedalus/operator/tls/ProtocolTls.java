@@ -1,5 +1,6 @@
 package dev.dedalus.operator.tls;
 
+import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Reason;
@@ -9,6 +10,7 @@ import dev.dedalus.operator.apply.ObjectWriter;
 import dev.dedalus.operator.build.ObjectNames;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.Verdict;
+import dev.dedalus.operator.fetch.AccessFormat;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.poll.PodAnswers;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -27,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProtocolTls {
   private static final ProtocolTls UNCHANGED = new ProtocolTls(null, null, null);
+  private static final Applied.Held AWAITING_IMAGE =
+      new Applied.Held(
+          Reason.Applying,
+          "the routers stay open until they have the operator's node image, because that of 0.6.0"
+              + " knows no token; the condition UpToDate says what the upgrade waits for");
 
   private final @Nullable TlsWorkload workload;
   private final @Nullable TlsReport report;
@@ -41,6 +48,8 @@ public final class ProtocolTls {
 
   /**
    * Takes the next step, and writes its Secrets. Certificates are renewed whatever the action is.
+   *
+   * @param nodeImage the operator's node image
    */
   public static ProtocolTls advance(
       TlsServices services,
@@ -49,15 +58,28 @@ public final class ProtocolTls {
       Fetched fetched,
       List<Pod> allPods,
       PodAnswers answers,
-      ReconcileAction action) {
-    Optional<TlsSettings> wanted = settings(action);
+      ReconcileAction action,
+      String nodeImage) {
+    boolean awaitsImage =
+        AccessFormat.predatesBindings(fetched.ownSets())
+            && action
+                .activePlan()
+                .filter(plan -> !plan.getSpec().current().nodeImage().equals(nodeImage))
+                .isPresent();
+    Optional<TlsSettings> wanted =
+        spec(action).map(awaitsImage ? TlsSettings::beforeUpgrade : TlsSettings::of);
+    Optional<Applied.Held> missingToken =
+        spec(action)
+            .map(ProtocolSpec::access)
+            .filter(access -> awaitsImage && access.rules() == null && !access.admitsAnonymous())
+            .map(_ -> AWAITING_IMAGE);
     boolean isMounted = fetched.ownSets().stream().map(Fleet::template).anyMatch(TlsMounts::hasAny);
     if (wanted.isEmpty() && !isMounted) {
       return UNCHANGED;
     }
     if (!isMounted
         && wanted.filter(one -> one.encryptsPeers() || one.restrictsClients()).isEmpty()) {
-      return new ProtocolTls(null, TlsReport.OFF, null);
+      return new ProtocolTls(null, TlsReport.OFF, missingToken.orElse(null));
     }
     ProtocolResource protocol = fetched.protocol();
     String uid = protocol.getMetadata().getUid();
@@ -77,7 +99,12 @@ public final class ProtocolTls {
       return new ProtocolTls(
           workload,
           TlsReport.of(names, outcome, now),
-          workload.blockade().or(() -> outdatedRules(outcome)).orElse(null));
+          workload
+              .blockade()
+              .or(() -> missingToken)
+              .or(() -> missingBinding(names, outcome))
+              .or(() -> outdatedRules(outcome))
+              .orElse(null));
     } catch (TlsStore.RefusedException refused) {
       services.metrics.retain(uid);
       String problem = String.valueOf(refused.getMessage());
@@ -121,10 +148,10 @@ public final class ProtocolTls {
     return Optional.ofNullable(report);
   }
 
-  private static Optional<TlsSettings> settings(ReconcileAction action) {
+  private static Optional<ProtocolSpec> spec(ReconcileAction action) {
     return switch (action) {
-      case ReconcileAction.Apply apply -> Optional.of(TlsSettings.of(apply.spec()));
-      case ReconcileAction.Migrate migrate -> Optional.of(TlsSettings.of(migrate.spec()));
+      case ReconcileAction.Apply apply -> Optional.of(apply.spec());
+      case ReconcileAction.Migrate migrate -> Optional.of(migrate.spec());
       case ReconcileAction.Wait _,
           ReconcileAction.Hold _,
           ReconcileAction.Recreate _,
@@ -142,6 +169,19 @@ public final class ProtocolTls {
         protocol.getMetadata().getNamespace(),
         protocol.getMetadata().getName(),
         plans.stream().map(plan -> plan.getSpec().current()).toList());
+  }
+
+  /** Without the binding, no client of a protocol with a token can be served. */
+  private static Optional<Applied.Held> missingBinding(TlsNames names, TlsOutcome outcome) {
+    TlsSettings settings = outcome.state().settings();
+    return settings
+        .token()
+        .filter(_ -> settings.requiresCredentials() && !outcome.publication().hasBinding())
+        .map(_ ->
+            new Applied.Held(
+                Reason.WaitingForCertificates,
+                "waiting for the Secret %s: %s"
+                    .formatted(names.binding(), TlsReport.list(outcome.problems(), "; "))));
   }
 
   private static Optional<Applied.Held> outdatedRules(TlsOutcome outcome) {

@@ -1,12 +1,15 @@
 package dev.dedalus.operator.tls;
 
+import dev.dedalus.admin.access.BindingFiles;
 import dev.dedalus.admin.health.PeerTlsMode;
 import dev.dedalus.crds.ClientTls;
 import dev.dedalus.crds.Tls;
+import dev.dedalus.operator.build.Ports;
 import dev.dedalus.pki.Certificates;
 import dev.dedalus.pki.Credential;
 import dev.dedalus.pki.PemText;
 import dev.dedalus.pki.Validity;
+import java.net.URI;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Derives the Secrets that pods mount, and the clients' CA bundle, from a state. */
+/** Derives the Secrets that pods mount, the clients' CA bundle and the binding from a state. */
 final class Publication {
   private final TlsStore store;
   private final TlsNames names;
@@ -27,6 +30,7 @@ final class Publication {
   private final Map<String, Leaf> leaves = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
   private final List<String> renewed = new ArrayList<>();
+  private boolean hasBinding;
 
   private Publication(TlsStore store, TlsNames names, TlsState state, Instant now) {
     this.store = store;
@@ -61,6 +65,9 @@ final class Publication {
           Map.of(TlsMounts.AUTHORITIES, bundle, Leaf.MODE, mode));
     }
     state.settings().issuedClientTls().ifPresent(tls -> publication.clients(tls, bundle));
+    if (state.settings().admission() != null) {
+      publication.binding(bundle);
+    }
     return publication;
   }
 
@@ -76,6 +83,11 @@ final class Publication {
 
   List<String> problems() {
     return problems;
+  }
+
+  /** Whether the binding exists and matches the state. */
+  boolean hasBinding() {
+    return hasBinding;
   }
 
   /** The names of the Secrets that have just received a new certificate. */
@@ -109,6 +121,41 @@ final class Publication {
         Certificates.Purpose.SERVER,
         Optional.empty(),
         data);
+  }
+
+  /** Writes no binding before the first CA and the first token exist. */
+  private void binding(String bundle) {
+    TlsSettings settings = state.settings();
+    if ((settings.issuedClientTls().isPresent() && bundle.isEmpty())
+        || settings.token().isPresent() != state.token().isPresent()) {
+      return;
+    }
+    ClientTls tls = settings.clientTls();
+    String scheme = tls == null ? "http" : "https";
+    try {
+      Map<String, String> data =
+          BindingFiles.of(
+              URI.create(scheme + "://" + names.host() + ":" + Ports.CLIENTS),
+              state.token().map(TokenRotation::token),
+              tls == null ? Optional.empty() : routerAuthorities(tls, bundle));
+      if (!store.secret(names.binding()).equals(Optional.of(data))) {
+        store.writeSecret(names.binding(), data);
+      }
+      hasBinding = true;
+    } catch (TlsStore.RefusedException refused) {
+      problems.add(String.valueOf(refused.getMessage()));
+    }
+  }
+
+  private Optional<String> routerAuthorities(ClientTls tls, String bundle)
+      throws TlsStore.RefusedException {
+    String own = tls.secretName();
+    return own == null
+        ? Optional.of(bundle)
+        : store
+            .userSecret(own)
+            .map(data -> data.get(TlsMounts.AUTHORITIES))
+            .filter(text -> !text.isBlank());
   }
 
   private void leaf(

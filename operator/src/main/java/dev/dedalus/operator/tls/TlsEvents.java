@@ -4,6 +4,7 @@ import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.operator.apply.ProtocolEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Derives Kubernetes events from a step. The creation of a protocol causes none. */
 final class TlsEvents {
@@ -17,6 +18,16 @@ final class TlsEvents {
       String message = "the pods' TLS mode changes from " + was.text() + " to " + is.text();
       events.add(new ProtocolEvent(EventReason.TlsModeChanged, message));
     }
+    Optional<Integer> revision = outcome.before().token().map(TokenRotation::revision);
+    outcome
+        .state()
+        .token()
+        .filter(token -> revision.filter(old -> old != token.revision()).isPresent())
+        .ifPresent(token ->
+            events.add(
+                new ProtocolEvent(
+                    EventReason.TokenRotated,
+                    "the binding has the token of revision " + token.revision())));
     CaRotation before = outcome.before().rotation();
     CaRotation after = outcome.state().rotation();
     if (before.bundle().isEmpty()) {

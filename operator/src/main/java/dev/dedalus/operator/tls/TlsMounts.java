@@ -51,10 +51,10 @@ final class TlsMounts {
     return hasPeer(pod) || hasClientTls(pod) || hasAccess(pod);
   }
 
-  /** Whether a router's pod has every restriction that the settings ask for. */
+  /** Whether a router's pod has every mount that the settings ask for. */
   static boolean restricts(PodSpec pod, TlsSettings settings) {
     return (settings.clientTls() == null || hasClientTls(pod))
-        && (settings.rules() == null || hasAccess(pod));
+        && (!settings.hasAccessFile() || hasAccess(pod));
   }
 
   static boolean mountsSecret(PodSpec pod, String name) {
@@ -102,7 +102,7 @@ final class TlsMounts {
       }
       variable(pod, CLIENT_VARIABLE, mount(pod, ClientChecks.TLS_VOLUME, files));
     }
-    if (settings.rules() != null) {
+    if (settings.hasAccessFile()) {
       List<VolumeProjection> file = List.of(configMap(names.access(), ACCESS_FILE, ACCESS_FILE));
       variable(pod, AccessFile.VARIABLE, mount(pod, ACCESS, file) + "/" + ACCESS_FILE);
     }

@@ -38,6 +38,16 @@ record TlsNames(String namespace, String protocol, List<PlanContent> plans) {
     return protocol + "-ca";
   }
 
+  /** The Secret with the address and the credentials for clients. */
+  String binding() {
+    return protocol + "-app";
+  }
+
+  /** The name of the Service in every namespace. */
+  String host() {
+    return protocol + "." + namespace + ".svc";
+  }
+
   /** The ConfigMap with the access file. */
   String access() {
     return protocol + "-access";
@@ -92,7 +102,7 @@ record TlsNames(String namespace, String protocol, List<PlanContent> plans) {
 
   /** The names under which clients reach the routers. */
   List<String> serviceNames(ClientTls tls) {
-    String service = protocol + "." + namespace + ".svc";
+    String service = host();
     return Stream.concat(
             Stream.of(
                 service,

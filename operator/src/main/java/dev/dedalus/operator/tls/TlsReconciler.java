@@ -1,7 +1,10 @@
 package dev.dedalus.operator.tls;
 
+import dev.dedalus.admin.access.BindingFiles;
+import dev.dedalus.admin.access.RandomToken;
 import dev.dedalus.admin.health.PeerTlsMode;
 import dev.dedalus.admin.health.TlsStatus;
+import dev.dedalus.crds.Access;
 import dev.dedalus.crds.Tls;
 import dev.dedalus.pki.Certificates;
 import dev.dedalus.pki.PemText;
@@ -78,15 +81,16 @@ final class TlsReconciler {
             wanted.isPresent()
                 ? state.peers().next(settings.encryptsPeers(), confirmed, isPublished, now)
                 : state.peers(),
-            rotate(state, confirmed, publication, supplied));
+            rotate(state, confirmed, publication, supplied),
+            nextToken(state, confirmed, publication, keys));
     if (!stored.equals(Optional.of(next.data()))) {
       store.writeSecret(names.state(), next.data());
     }
-    if (!next.rotation().equals(state.rotation()) || !next.peers().equals(state.peers())) {
+    if (!next.equals(state)) {
       publication = Publication.write(store, names, next, identities, supplied, now);
       renewed.addAll(publication.renewed());
     }
-    AccessPublication access = AccessPublication.write(store, names, settings, keys);
+    AccessPublication access = AccessPublication.write(store, names, next, keys);
     List<String> problems =
         Stream.of(supplied.problems(), publication.problems(), access.problems())
             .flatMap(List::stream)
@@ -113,7 +117,10 @@ final class TlsReconciler {
     }
   }
 
-  /** Returns the first state. If a state was deleted, pods keep their mode and their trust. */
+  /**
+   * Returns the first state. If a state was deleted, pods keep their mode and their trust, and
+   * clients their token.
+   */
   private TlsState recover(TlsSettings settings) throws TlsStore.RefusedException {
     List<X509Certificate> trusted = new ArrayList<>();
     Optional<PeerTlsMode> mode = Optional.empty();
@@ -140,7 +147,39 @@ final class TlsReconciler {
     return new TlsState(
         settings,
         new ModeSwitch(mode, Optional.empty()),
-        CaRotation.of(new Issuer.External(trusted)));
+        CaRotation.of(new Issuer.External(trusted)),
+        recoverToken(settings));
+  }
+
+  private Optional<TokenRotation> recoverToken(TlsSettings settings) {
+    try {
+      Optional<String> token =
+          store.secret(names.binding()).map(files -> files.get(BindingFiles.TOKEN));
+      return settings
+          .token()
+          .flatMap(wanted -> token.map(text -> TokenRotation.of(text, wanted.revision())));
+    } catch (TlsStore.RefusedException foreign) {
+      // The publication reports it.
+      return Optional.empty();
+    }
+  }
+
+  private Optional<TokenRotation> nextToken(
+      TlsState state,
+      Fleet fleet,
+      Publication publication,
+      Supplier<Optional<IssuerKeys.Keys>> keys) {
+    Optional<Access.Token> wanted = state.settings().token();
+    if (wanted.isEmpty() || state.token().isEmpty()) {
+      return wanted.map(first -> TokenRotation.of(RandomToken.generate(), first.revision()));
+    }
+    TokenRotation token = state.token().get();
+    Optional<String> file =
+        token.inProgress()
+            ? AccessPublication.write(store, names, state, keys).hash()
+            : Optional.empty();
+    boolean isPublished = file.isPresent() && publication.hasBinding();
+    return Optional.of(token.towards(wanted.get(), isPublished, fleet.allRoutersHave(file), now));
   }
 
   private CaRotation rotate(

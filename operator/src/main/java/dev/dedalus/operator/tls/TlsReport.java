@@ -19,12 +19,17 @@ import java.util.stream.Stream;
  * What the status says about a protocol's TLS.
  *
  * @param summary empty if the protocol uses no certificate and no rules
+ * @param binding the Secret for clients; empty unless it matches the state
  * @param reason of the condition {@code TlsReady}
  * @param nextCheck the delay until the next step; no informer reports the passing of time or a
  *     pod's reload
  */
 public record TlsReport(
-    Optional<TlsSummary> summary, Reason reason, String message, Optional<Duration> nextCheck) {
+    Optional<TlsSummary> summary,
+    Optional<String> binding,
+    Reason reason,
+    String message,
+    Optional<Duration> nextCheck) {
   /** While the pods must confirm a step, or a user must correct a problem. */
   static final Duration WAITING = Duration.ofSeconds(10);
 
@@ -38,11 +43,13 @@ public record TlsReport(
 
   /** The report for a protocol that needs nothing. */
   static final TlsReport OFF =
-      new TlsReport(Optional.empty(), Reason.TlsDisabled, DISABLED, Optional.empty());
+      new TlsReport(
+          Optional.empty(), Optional.empty(), Reason.TlsDisabled, DISABLED, Optional.empty());
 
   /** The report while the state cannot be read or written. */
   static TlsReport refused(Optional<TlsSummary> last, String problem) {
-    return new TlsReport(last, Reason.CertificateProblem, problem, Optional.of(WAITING));
+    return new TlsReport(
+        last, Optional.empty(), Reason.CertificateProblem, problem, Optional.of(WAITING));
   }
 
   static TlsReport of(TlsNames names, TlsOutcome outcome, Instant now) {
@@ -58,10 +65,13 @@ public record TlsReport(
           case CertificateProblem, TlsSwitching -> true;
           default ->
               outcome.isDeliveringRenewal()
+                  || (outcome.state().token().filter(TokenRotation::inProgress).isPresent()
+                      && previousTokenExpiry(outcome).isEmpty())
                   || (replacement.isPresent() && !isGivingNotice(outcome, now));
         };
     return new TlsReport(
         summary,
+        Optional.of(names.binding()).filter(_ -> outcome.publication().hasBinding()),
         verdict.reason(),
         verdict.message() + replacement.map(text -> "; " + text).orElse(""),
         Optional.of(nextCheck(outcome, verdict.reason(), isWaiting, now)));
@@ -165,6 +175,7 @@ public record TlsReport(
     TlsSettings settings = outcome.state().settings();
     boolean follows =
         settings.rules() != null
+            || (settings.clientTls() != null && settings.issuedClientTls().isEmpty())
             || settings.tls().secretPrefix() != null
             || reason == Reason.TlsUnconfirmed;
     Duration period = follows ? FOLLOWING : IDLE;
@@ -176,6 +187,7 @@ public record TlsReport(
         Stream.of(
                 outcome.publication().nextRenewal().stream(),
                 endOfNotice(outcome).stream(),
+                previousTokenExpiry(outcome).stream(),
                 authority)
             .flatMap(times -> times)
             .filter(now::isBefore)
@@ -199,7 +211,30 @@ public record TlsReport(
         outcome.caExpiry().map(Instant::toString).orElse(null),
         outcome.certificateExpiry().map(Instant::toString).orElse(null),
         state.settings().issuedClientTls().map(_ -> names.bundle()).orElse(null),
-        state.settings().rules() == null ? null : names.audience(state.settings()));
+        state.settings().rules() == null ? null : names.audience(state.settings()),
+        authentication(outcome),
+        state.token().map(TokenRotation::revision).orElse(null),
+        previousTokenExpiry(outcome)
+            .map(end -> end.truncatedTo(ChronoUnit.SECONDS).toString())
+            .orElse(null));
+  }
+
+  private static TlsSummary.Authentication authentication(TlsOutcome outcome) {
+    TlsSettings settings = outcome.state().settings();
+    if (!settings.requiresCredentials() || outcome.fleet().hasAnonymousRouter()) {
+      return TlsSummary.Authentication.None;
+    }
+    return settings.rules() == null
+        ? TlsSummary.Authentication.Token
+        : TlsSummary.Authentication.Rules;
+  }
+
+  private static Optional<Instant> previousTokenExpiry(TlsOutcome outcome) {
+    TlsState state = outcome.state();
+    return state
+        .settings()
+        .token()
+        .flatMap(wanted -> state.token().map(token -> token.previousExpiry(wanted)));
   }
 
   private static String pods(List<String> late) {

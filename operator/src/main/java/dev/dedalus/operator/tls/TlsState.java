@@ -15,8 +15,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** All progress of a protocol's TLS. It is stored in one Secret, which no pod mounts. */
-record TlsState(TlsSettings settings, ModeSwitch peers, CaRotation rotation) {
+/**
+ * All progress of a protocol's TLS and of its token. It is stored in one Secret, which no pod
+ * mounts.
+ */
+record TlsState(
+    TlsSettings settings, ModeSwitch peers, CaRotation rotation, Optional<TokenRotation> token) {
   private static final String PROGRESS = "state.json";
   private static final String ACTIVE = "ca";
   private static final String NEXT = "next-ca";
@@ -36,7 +40,8 @@ record TlsState(TlsSettings settings, ModeSwitch peers, CaRotation rotation) {
       int revision,
       int nextRevision,
       @Nullable String nextPublished,
-      List<String> capableImages) {}
+      List<String> capableImages,
+      @Nullable TokenRotation token) {}
 
   /**
    * Reads the entries of the Secret.
@@ -61,7 +66,8 @@ record TlsState(TlsSettings settings, ModeSwitch peers, CaRotation rotation) {
               issuer(data, ACTIVE, progress.revision()).orElse(Issuer.NONE),
               issuer(data, NEXT, progress.nextRevision()),
               time(progress.nextPublished()),
-              PemText.certificates(data.getOrDefault(PREVIOUS, ""))));
+              PemText.certificates(data.getOrDefault(PREVIOUS, ""))),
+          Optional.ofNullable(progress.token()));
     } catch (JsonProcessingException | DateTimeException e) {
       throw new IllegalArgumentException(PROGRESS + " is invalid", e);
     }
@@ -83,13 +89,14 @@ record TlsState(TlsSettings settings, ModeSwitch peers, CaRotation rotation) {
             revision(rotation.active()),
             rotation.next().map(TlsState::revision).orElse(0),
             rotation.nextPublished().map(Instant::toString).orElse(null),
-            List.of());
+            List.of(),
+            token.orElse(null));
     data.put(PROGRESS, JSON.valueToTree(progress).toString());
     return data;
   }
 
   TlsState withSettings(TlsSettings others) {
-    return new TlsState(others, peers, rotation);
+    return new TlsState(others, peers, rotation, token);
   }
 
   private static Optional<Instant> time(@Nullable String text) {

@@ -4,7 +4,7 @@ import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.build.ClientIngress;
 import dev.dedalus.operator.build.ObjectKey;
-import dev.dedalus.operator.fetch.StatefulSetState;
+import dev.dedalus.operator.fetch.AccessFormat;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
@@ -15,7 +15,6 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -68,9 +67,9 @@ record TlsWorkload(
           when service.getMetadata().getName().equals(names.protocol()) && blocksClients() ->
           new ServiceBuilder(service).editSpec().addToSelector(BLOCKED, "true").endSpec().build();
       case NetworkPolicy policy when blocksClients() -> withClients(policy, List.of());
-      // One edit may replace from by rules. The sources must not widen before the rules apply.
+      // One edit may require credentials and widen from. The sources must not widen first.
       case NetworkPolicy policy
-          when settings.rules() != null
+          when settings.requiresCredentials()
               && ClientIngress.admitsEverySource(policy)
               && hasOpenRouter() ->
           withClients(policy, clientRules(policy, existing));
@@ -109,18 +108,12 @@ record TlsWorkload(
 
   /** Whether a router lacks a restriction that the settings ask for. */
   private boolean hasOpenRouter() {
-    return fleet.sets().stream()
-            .filter(set -> StatefulSetState.of(set).wanted() > 0)
-            .anyMatch(set -> isOpenRouter(Fleet.labels(set), Fleet.template(set)))
-        || fleet.pods().stream().anyMatch(pod -> isOpenRouter(pod.labels(), pod.pod().getSpec()));
+    return (settings.requiresCredentials() && fleet.hasAnonymousRouter())
+        || (settings.requiresTls() && !fleet.routerSpecs().allMatch(TlsMounts::hasClientTls));
   }
 
   private boolean blocksClients() {
     return blockade().isPresent();
-  }
-
-  private boolean isOpenRouter(Map<String, String> labels, PodSpec pod) {
-    return TlsNames.isRouter(labels) && !TlsMounts.restricts(pod, settings);
   }
 
   private StatefulSet mounted(StatefulSet desired) {
@@ -128,6 +121,10 @@ record TlsWorkload(
     peerIdentity(set).ifPresent(one -> TlsMounts.addPeer(Fleet.template(set), names, one));
     if (isRestrictedRouter(set) && (clientObstacle().isEmpty() || keepsRestrictions(set))) {
       TlsMounts.addClients(Fleet.template(set), names, settings);
+    }
+    if (settings.admission() != null
+        && (peers.isPresent() || !AccessFormat.predatesBindings(fleet.sets()))) {
+      AccessFormat.mark(set);
     }
     return set;
   }
@@ -164,7 +161,7 @@ record TlsWorkload(
     if (settings.issuedClientTls().isPresent() && !available.contains(names.clients())) {
       return Optional.of(unavailable(names.clients()));
     }
-    if (settings.rules() != null && !available.contains(names.access())) {
+    if (settings.hasAccessFile() && !available.contains(names.access())) {
       return Optional.of(unavailable(names.access()));
     }
     return peers.isEmpty() ? Optional.of(unavailable(names.state())) : Optional.empty();

@@ -45,7 +45,10 @@ public final class Upgrade {
   public Upgrade(UpgradeFacts facts, UpgradeQueue queue, Validated validated) {
     this.facts = facts;
     this.queue = queue;
-    this.validated = OldPods.screen(facts, validated).orElse(validated);
+    this.validated =
+        OldPods.screen(facts, validated)
+            .or(() -> AccessChoice.screen(facts.fetched(), validated))
+            .orElse(validated);
   }
 
   /** Whether a status gives this reason for the condition {@code UpToDate}. */
@@ -292,6 +295,10 @@ public final class Upgrade {
     Optional<String> oldPods = OldPods.refusal(facts);
     if (oldPods.isPresent()) {
       return new Wait(Reason.PodsTooOld, oldPods.get());
+    }
+    if (validated instanceof Validated.Invalid(Reason reason, String message)
+        && reason == Reason.AccessUndecided) {
+      return new Wait(Reason.UpgradeBlocked, message);
     }
     if (!isOutdated(plan) && !needsImage(plan) && !isRolling(plan)) {
       // Only the full plan shows whether it is safe, and an adoption is about to store that.

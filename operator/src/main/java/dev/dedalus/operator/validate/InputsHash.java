@@ -64,7 +64,8 @@ public final class InputsHash {
     }
     ClientCalls calls = ManifestWorkload.calls(spec);
     if (!calls.equals(ClientCalls.BINARY)) {
-      inputs.put("calls", List.of(calls.tls(), calls.tokens()));
+      // Implied TLS is left out, so that closing a protocol to anonymous clients keeps its plan.
+      inputs.put("calls", List.of(spec.access().tls() != null, calls.tokens()));
     }
     return hash(inputs);
   }

@@ -14,13 +14,13 @@ public final class OpenAccessRefusal {
   /** Turns a valid spec that would open the protocol into an invalid one. */
   public static Validated apply(Validated validated, Fetched fetched) {
     String name = fetched.protocol().getMetadata().getName();
-    if (validated.usableSpec().filter(spec -> spec.access().admitsEverySource()).isPresent()
-        && !ClientExposure.of(name, fetched.objects()).isOpen()) {
+    if (validated.usableSpec().filter(spec -> spec.access().admitsAnonymous()).isPresent()
+        && !ClientExposure.of(name, fetched.objects(), fetched.protocol().getStatus().tls())
+            .isOpen()) {
       return new Validated.Invalid(
           Reason.OpenAccessRefused,
-          "the spec lets every pod in the cluster send requests, and this operator refuses open"
-              + " protocols; list the clients in spec.access.from, such as [{podSelector: {}}] for"
-              + " the pods of this namespace");
+          "this operator refuses open protocols; remove spec.access.anonymous, and give the clients"
+              + " the Secret in status.binding");
     }
     return validated;
   }

@@ -52,7 +52,8 @@ class InterruptionNoticeTest {
             null,
             null,
             null,
-            List.of()));
+            List.of(),
+            null));
     return protocol;
   }
 

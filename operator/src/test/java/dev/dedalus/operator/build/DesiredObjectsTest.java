@@ -164,7 +164,7 @@ class DesiredObjectsTest {
               program: {library: benchmark/voting}
               goals: {throughput: 100000}
               durability: {mode: Ephemeral}
-              access: {service: {type: NodePort}}
+              access: {service: {type: NodePort}, from: []}
               components:
                 participant:
                   resources: {requests: {cpu: 2}, limits: {memory: 1Gi}}

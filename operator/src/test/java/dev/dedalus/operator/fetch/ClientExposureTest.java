@@ -14,7 +14,7 @@ class ClientExposureTest {
       delimiter = '|',
       textBlock =
           """
-          null | EVERY_SOURCE
+          null | RESTRICTED
           [{podSelector: {}}, {namespaceSelector: {}}] | EVERY_SOURCE
           [{podSelector: {}, namespaceSelector: {}}] | EVERY_SOURCE
           [{ipBlock: {cidr: 0.0.0.0/0}}] | EVERY_SOURCE
@@ -24,7 +24,7 @@ class ClientExposureTest {
           [{namespaceSelector: {matchExpressions: [{key: a, operator: Exists}]}}] | RESTRICTED
           [{ipBlock: {cidr: 0.0.0.0/0, except: [10.0.0.0/8]}}] | RESTRICTED
           """)
-  void theSpecAndItsPolicyAgree(String from, ClientExposure expected) {
+  void withoutCredentialsThePolicyDecides(String from, ClientExposure expected) {
     InMemoryProtocol protocol =
         new InMemoryProtocol(
             """
@@ -34,11 +34,13 @@ class ClientExposureTest {
             spec: {program: {library: benchmark/voting}, access: {from: %s}}
             """
                 .formatted(from));
-    assertEquals(ClientExposure.NOT_RUNNING, ClientExposure.of("vote", protocol.fetch().objects()));
+    assertEquals(
+        ClientExposure.NOT_RUNNING, ClientExposure.of("vote", protocol.fetch().objects(), null));
 
-    assertEquals(expected.isOpen(), protocol.deploy().spec().access().admitsEverySource());
+    var _ = protocol.deploy();
     List<HasMetadata> objects = protocol.fetch().objects();
-    assertEquals(expected, ClientExposure.of("vote", objects));
-    assertEquals(ClientExposure.NO_POLICY, ClientExposure.of("vote", protocol.fetch().ownSets()));
+    assertEquals(expected, ClientExposure.of("vote", objects, null));
+    assertEquals(
+        ClientExposure.NO_POLICY, ClientExposure.of("vote", protocol.fetch().ownSets(), null));
   }
 }

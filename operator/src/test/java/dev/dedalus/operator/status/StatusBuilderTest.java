@@ -309,7 +309,7 @@ class StatusBuilderTest {
         sets,
         problems,
         Assessment.NONE,
-        ClientExposure.RESTRICTED);
+        ClientExposure.AUTHENTICATED);
   }
 
   private static Applied wrote() {

@@ -104,7 +104,7 @@ class ZoneConditionTest {
             FrozenPlans.sets(blueprint),
             List.of(),
             Assessment.NONE,
-            ClientExposure.RESTRICTED);
+            ClientExposure.AUTHENTICATED);
     status =
         ZoneCondition.add(
             StatusBuilder.of(inputs, Instant.EPOCH),

@@ -42,6 +42,8 @@ class CaRotationTest {
     SIGN
   }
 
+  private static final String NO_NOTICE = "access: {tls: {caNotice: 0s}}";
+
   /** What happens in a phase. */
   enum Event {
     AWAY_PAST_CERTIFICATE_EXPIRY,
@@ -56,12 +58,22 @@ class CaRotationTest {
   void eachPodMountsOnlyItsOwnKey() {
     SimulatedProtocol protocol = SimulatedProtocol.running("");
     assertEquals(
-        Set.of(STATE, ROUTER_SECRET, "durable-tls-replica-0", "durable-tls-replica-1"),
+        Set.of(
+            STATE,
+            ROUTER_SECRET,
+            "durable-tls-replica-0",
+            "durable-tls-replica-1",
+            "durable-tls-clients",
+            "durable-app",
+            "durable-ca",
+            "durable-access"),
         protocol.store.objects.keySet());
     protocol.pods.forEach((set, pod) -> {
       String own = set.replace("durable-", "");
       assertEquals(
-          List.of("durable-tls-" + own),
+          set.equals(ROUTERS)
+              ? List.of("durable-tls-clients", ROUTER_SECRET)
+              : List.of("durable-tls-" + own),
           protocol.store.objects.keySet().stream()
               .filter(secret -> TlsMounts.mountsSecret(pod.pod.getSpec(), secret))
               .toList());
@@ -186,7 +198,7 @@ class CaRotationTest {
 
   @Test
   void aCaThatIsLostWhileTheSpecIsPausedIsReported() {
-    SimulatedProtocol protocol = SimulatedProtocol.running("");
+    SimulatedProtocol protocol = SimulatedProtocol.running(NO_NOTICE);
     List<X509Certificate> old = protocol.pod(ROUTERS).trusted();
     protocol.isPaused = true;
     protocol.store.objects.remove(STATE);
@@ -353,10 +365,10 @@ class CaRotationTest {
 
   @Test
   void oldReportsConfirmNoStep() {
-    SimulatedProtocol polled = SimulatedProtocol.running("tls: {}");
+    SimulatedProtocol polled = SimulatedProtocol.running(NO_NOTICE);
     Issuer first = polled.state().rotation().active();
     polled.reportsAreFresh = false;
-    polled.spec("tls: {caRevision: 1}");
+    polled.spec("tls: {caRevision: 1}, " + NO_NOTICE);
 
     polled.rounds();
     polled.rounds();

@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.admin.access.AccessFile;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.build.ClientIngress;
 import dev.dedalus.operator.build.Ports;
+import dev.dedalus.operator.fetch.AccessFormat;
 import dev.dedalus.operator.fetch.ClientExposure;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KeyToPath;
@@ -26,25 +28,66 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code spec.access.tls} and {@code spec.access.rules} fail closed. */
+/** The restrictions of the client port fail closed. */
 class ClientRestrictionsTest {
+  private static final String ANONYMOUS = "access: {anonymous: true}";
   private static final String RULES =
       "access: {rules: [{serviceAccounts: [shop/web], requests: [get]}]}";
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {RULES, "access: {tls: {}}", "access: {rules: []}, tls: {peers: Disabled}"})
-  void noRouterEverStartsWithoutItsRestrictions(String fields) {
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # fields | tokens | anonymous | plaintext
+          paused: false | 1 | false | false
+          tls: {peers: Disabled} | 1 | false | false
+          access: {tls: {}} | 1 | false | false
+          access: {plaintext: true} | 1 | false | true
+          mesh: {namespace: m} | 1 | false | true
+          mesh: {namespace: m}, access: {plaintext: false} | 1 | false | false
+          access: {anonymous: true} | 1 | true | true
+          access: {anonymous: true, tls: {}} | 1 | true | false
+          access: {rules: []} | 0 | false | false
+          access: {rules: []}, mesh: {namespace: m} | 0 | false | true
+          """)
+  void noRouterEverStartsWithoutItsRestrictions(
+      String fields, int tokens, boolean anonymous, boolean plaintext) {
     SimulatedProtocol protocol = new SimulatedProtocol();
     protocol.spec(fields);
     protocol.tick();
+
     PodSpec router = Fleet.template(Objects.requireNonNull(protocol.sets.get(ROUTERS)));
-    assertEquals(fields.contains("rules"), TlsMounts.hasAccess(router));
-    assertEquals(fields.contains("tls: {}"), TlsMounts.hasClientTls(router));
+    assertTrue(TlsMounts.hasAccess(router) && TlsMounts.hasClientTls(router));
     assertEquals(
         TlsStatus.PATH, router.getContainers().getFirst().getStartupProbe().getHttpGet().getPath());
+    AccessFile file = AccessFile.parse(protocol.store.get("durable-access", "access.json"));
+    assertEquals(
+        List.of(tokens, anonymous, plaintext),
+        List.of(file.tokenHashes().size(), file.anonymous(), file.plaintext()));
+    assertEquals(tokens == 1, protocol.store.get("durable-app").containsKey("token"));
+  }
+
+  @Test
+  void routersOfTheLastReleaseGetOnlyWhatTheyCanRead() {
+    SimulatedProtocol protocol = SimulatedProtocol.released();
+    protocol.awaitsImage = true;
+    protocol.spec("tls: {peers: Disabled}, access: {anonymous: true}");
+    Map<String, StatefulSet> before = Map.copyOf(protocol.sets);
+    protocol.rounds();
+    assertEquals(before, protocol.sets);
+    assertTrue(AccessFormat.predatesBindings(List.copyOf(protocol.sets.values())));
+
+    protocol.spec("tls: {peers: Disabled}, access: {plaintext: true, rules: []}");
+    protocol.rounds();
+    assertEquals("{\"rules\":[]}", protocol.store.get("durable-access", "access.json"));
+
+    protocol.awaitsImage = false;
+    protocol.rounds();
+    assertTrue(protocol.pod(ROUTERS).access().orElseThrow().plaintext());
+    assertFalse(AccessFormat.predatesBindings(List.copyOf(protocol.sets.values())));
   }
 
   @Test
@@ -56,22 +99,32 @@ class ClientRestrictionsTest {
   }
 
   @Test
-  void rulesThatReplaceFromApplyBeforeTheSourcesWiden() {
-    SimulatedProtocol protocol = SimulatedProtocol.running("access: {from: [{podSelector: {}}]}");
-    protocol.spec(RULES);
-    protocol.down.add(ROUTERS);
-    protocol.rounds();
+  void closingRestartsNoRouterAndPrecedesWiderSources() {
+    SimulatedProtocol protocol = SimulatedProtocol.running(ANONYMOUS);
+    Map<String, StatefulSet> before = Map.copyOf(protocol.sets);
+    protocol.spec("access: {from: [{namespaceSelector: {}}]}");
+    protocol.reconcile();
     assertEquals(ClientExposure.RESTRICTED, exposure(protocol));
+    assertFalse(admitsEverySource(protocol));
     assertEquals(List.of(true, true), reachability(protocol));
-    protocol.down.clear();
+
     protocol.rounds();
-    assertEquals(ClientExposure.AUTHENTICATED_AFTER_UPDATE, exposure(protocol));
+    assertEquals(ClientExposure.AUTHENTICATED, exposure(protocol));
+    assertTrue(admitsEverySource(protocol));
+    assertEquals(before, protocol.sets);
+  }
+
+  private static boolean admitsEverySource(SimulatedProtocol protocol) {
+    return protocol.others.stream()
+        .anyMatch(
+            one -> one instanceof NetworkPolicy policy && ClientIngress.admitsEverySource(policy));
   }
 
   private static ClientExposure exposure(SimulatedProtocol protocol) {
     return ClientExposure.of(
         "durable",
-        Stream.concat(protocol.others.stream(), protocol.sets.values().stream()).toList());
+        Stream.concat(protocol.others.stream(), protocol.sets.values().stream()).toList(),
+        protocol.report.summary().orElse(null));
   }
 
   @Test
@@ -98,7 +151,7 @@ class ClientRestrictionsTest {
 
   @Test
   void aRefusedAccessFileBlocksClientsButNoRenewal() {
-    SimulatedProtocol protocol = SimulatedProtocol.running("");
+    SimulatedProtocol protocol = SimulatedProtocol.running(ANONYMOUS);
     protocol.store.forbidden.add("durable-access");
     protocol.spec(RULES);
     protocol.now = protocol.now.plus(Duration.ofDays(61));
@@ -109,7 +162,7 @@ class ClientRestrictionsTest {
 
   @Test
   void theCaOfTheUsersSecretIsNotTakenForThatOfClients() {
-    SimulatedProtocol protocol = SimulatedProtocol.running("");
+    SimulatedProtocol protocol = new SimulatedProtocol();
     protocol.spec("access: {rules: [], tls: {secretName: mine, clientCa: {configMapName: cas}}}");
     protocol.reconcile();
     List<VolumeProjection> sources =

@@ -94,9 +94,11 @@ class ModeSwitchTest {
 
   @Test
   void withoutItsStateTheOperatorChangesNoMountAndCreatesNoPlaintextPod() {
+    SimulatedProtocol open = SimulatedProtocol.released();
+    open.spec("access: {anonymous: true}");
     for (SimulatedProtocol protocol :
         List.of(
-            SimulatedProtocol.released(),
+            open,
             SimulatedProtocol.running("access: {tls: {}, rules: []}"),
             new SimulatedProtocol())) {
       Map<String, StatefulSet> before = Map.copyOf(protocol.sets);

@@ -47,6 +47,10 @@ final class SimulatedPod {
     }
   }
 
+  Optional<AccessFile> access() {
+    return accessFile.map(AccessFile::parse);
+  }
+
   Optional<PeerTlsMode> mode() {
     return PeerTlsMode.of(peerFiles.getOrDefault("mode", ""));
   }
@@ -82,6 +86,7 @@ final class SimulatedPod {
             clientCertificate().map(TlsStatus.Certificate::of),
             List.of(),
             accessFile.map(AccessFile::hash),
+            access().filter(AccessFile::anonymous).isPresent(),
             Optional.empty());
     return new TlsStatus.Reported(
         new TlsStatus(

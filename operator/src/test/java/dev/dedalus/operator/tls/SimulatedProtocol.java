@@ -57,6 +57,10 @@ final class SimulatedProtocol {
   TlsNames names = NAMES;
   Instant now = START;
   boolean isPaused;
+
+  /** Whether the pods have the image of 0.6.0. */
+  boolean awaitsImage;
+
   boolean reportsAreFresh = true;
   int plaintextConnections;
   int writesPerLife = Integer.MAX_VALUE;
@@ -161,7 +165,10 @@ final class SimulatedProtocol {
                 pod.pod,
                 down.contains(set) ? new TlsStatus.Silent() : pod.answer(plaintextConnections),
                 reportsAreFresh)));
-    TlsSettings settings = TlsSettings.of(blueprint.spec());
+    TlsSettings settings =
+        awaitsImage
+            ? TlsSettings.beforeUpgrade(blueprint.spec())
+            : TlsSettings.of(blueprint.spec());
     store.writesUntilKill = writesPerLife;
     try {
       TlsOutcome outcome =

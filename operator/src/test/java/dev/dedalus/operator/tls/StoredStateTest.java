@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.health.PeerTlsMode;
+import dev.dedalus.crds.Access;
 import dev.dedalus.crds.AccessRule;
 import dev.dedalus.crds.Tls;
 import dev.dedalus.pki.Certificates;
@@ -43,7 +44,21 @@ class StoredStateTest {
     assertEquals(
         List.of(new AccessRule(List.of("shop/web"), List.of(), List.of("get"))),
         state.settings().rules());
+    assertEquals(Optional.empty(), state.settings().token());
     assertEquals(state, TlsState.parse(state.data()));
+  }
+
+  @Test
+  void aStoredStateWithATokenOpens() throws IOException {
+    String text = Files.readString(STORED.resolveSibling("state-2.json")).strip();
+    TlsState state = TlsState.parse(Map.of("state.json", text));
+
+    assertEquals(
+        Optional.of(new TokenRotation("old", 1, "new", null, START.toString())), state.token());
+    assertEquals(
+        new TlsSettings.Admission(false, true, new Access.Token(2, "1h")),
+        state.settings().admission());
+    assertEquals(text, state.data().get("state.json"));
   }
 
   @ParameterizedTest
@@ -94,7 +109,7 @@ class StoredStateTest {
             .run(Optional.empty(), Optional::empty));
     assertEquals(
         pod.certificate().getNotAfter().toInstant().getEpochSecond(), (long) expiry.value());
-    assertEquals(3, registry.get("dedalus.operator.certificates.issued").counter().count());
+    assertEquals(4, registry.get("dedalus.operator.certificates.issued").counter().count());
     protocol.now = protocol.now.plus(TlsMetrics.AGE_MAX).plusSeconds(1);
     assertTrue(Double.isNaN(expiry.value()));
   }

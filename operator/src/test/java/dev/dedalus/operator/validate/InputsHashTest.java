@@ -49,7 +49,7 @@ class InputsHashTest {
   @Test
   void staysWhateverPodsLookLike() {
     assertEquals(hash(SPEC), hash(SPEC + ", plan: {approval: Manual, switch: Recreate}"));
-    assertEquals(hash(SPEC), hash(SPEC + ", access: {service: {type: NodePort}}"));
+    assertEquals(hash(SPEC), hash(SPEC + ", access: {service: {type: NodePort}, from: []}"));
     assertEquals(hash(SPEC), hash(SPEC + ", access: {routers: {podTemplate: {labels: {a: b}}}}"));
     assertEquals(
         hash(SPEC), hash(SPEC + ", components: {leader: {podTemplate: {labels: {a: b}}}}"));

@@ -44,8 +44,8 @@ conditions:
   status: "False"
   observedGeneration: 2
   lastTransitionTime: "2026-01-01T00:01:00Z"
-  reason: "SourcesRestricted"
-  message: "the routers' NetworkPolicy restricts the sources of requests"
+  reason: "CallersAuthenticated"
+  message: "the routers require credentials"
 activePlan: "small-38516aeb34"
 pods: "0/2"
 components:

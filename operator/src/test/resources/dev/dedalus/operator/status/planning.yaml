@@ -43,5 +43,5 @@ conditions:
   observedGeneration: 2
   lastTransitionTime: "2026-01-01T00:01:00Z"
   reason: "NotRunning"
-  message: "the protocol has no pods yet"
+  message: "the protocol has no routers yet"
 waitingFor: "the planner is computing a plan"

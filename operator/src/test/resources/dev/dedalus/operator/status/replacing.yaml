@@ -42,8 +42,8 @@ conditions:
   status: "False"
   observedGeneration: 2
   lastTransitionTime: "2026-01-01T00:00:00Z"
-  reason: "SourcesRestricted"
-  message: "the routers' NetworkPolicy restricts the sources of requests"
+  reason: "CallersAuthenticated"
+  message: "the routers require credentials"
 activePlan: "small-38516aeb34"
 pods: "2/2"
 components:

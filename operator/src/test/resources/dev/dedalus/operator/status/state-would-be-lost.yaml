@@ -43,7 +43,7 @@ conditions:
   observedGeneration: 2
   lastTransitionTime: "2026-01-01T00:01:00Z"
   reason: "AnySourceAdmitted"
-  message: "every pod in the cluster can send requests; list the clients in spec.access.from"
+  message: "every pod in the cluster can send requests without credentials"
 activePlan: "small-38516aeb34"
 pods: "2/2"
 components:

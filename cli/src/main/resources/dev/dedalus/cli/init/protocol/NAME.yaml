@@ -10,5 +10,3 @@ spec:
   workload: {requests: [{name: claim, share: 0.5, payloadBytes: 16}, {name: release, share: 0.5, payloadBytes: 16}]}
   # The pod budget, including routers.
   goals: {maxPods: 4}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

@@ -14,5 +14,3 @@ spec:
       - {name: release, share: 0.2, payloadBytes: 16}
   # The pod budget: three servers and a router. With more pods, the planner adds shards.
   goals: {maxPods: 4}
-  # On Kubernetes, only pods in the protocol's namespace may connect.
-  access: {from: [{podSelector: {}}]}

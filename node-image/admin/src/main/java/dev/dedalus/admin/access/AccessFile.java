@@ -21,8 +21,15 @@ import java.util.regex.Pattern;
  * @param tokens how to verify ServiceAccount tokens; if empty, routers reject them
  * @param tokenHashes the {@link #hash} of each token of a binding, which allows every request
  * @param rules the permissions, which add up; an empty list denies every caller
+ * @param anonymous whether every client may send every request, whatever credentials it has
+ * @param plaintext whether a port with TLS also serves clients without it
  */
-public record AccessFile(Optional<Tokens> tokens, List<String> tokenHashes, List<Rule> rules) {
+public record AccessFile(
+    Optional<Tokens> tokens,
+    List<String> tokenHashes,
+    List<Rule> rules,
+    boolean anonymous,
+    boolean plaintext) {
   /** The environment variable that holds the path of a router's access file. */
   public static final String VARIABLE = "DEDALUS_ACCESS_FILE";
 
@@ -86,21 +93,30 @@ public record AccessFile(Optional<Tokens> tokens, List<String> tokenHashes, List
     require(
         tokenHashes.stream().allMatch(hash -> hash.matches("[0-9a-f]{64}")),
         "tokenHashes must be SHA-256 hashes, each as 64 lowercase hexadecimal digits");
+    require(!anonymous || rules.isEmpty(), "anonymous admits every caller, so rules must be empty");
   }
 
   /** Creates a file with rules only. */
   public AccessFile(Optional<Tokens> tokens, List<Rule> rules) {
-    this(tokens, List.of(), rules);
+    this(tokens, List.of(), rules, false, false);
   }
 
   /** Returns the file that admits only the token of a binding. */
   public static AccessFile ofToken(String token) {
-    return new AccessFile(Optional.empty(), List.of(hash(token)), List.of());
+    return new AccessFile(Optional.empty(), List.of(hash(token)), List.of(), false, false);
   }
 
   /** Parses a file's text. Unknown members are errors, because they may be meant to restrict. */
   public static AccessFile parse(String text) {
-    JsonNode root = object(tree(text, "the file"), "the file", "tokens", "tokenHashes", "rules");
+    JsonNode root =
+        object(
+            tree(text, "the file"),
+            "the file",
+            "tokens",
+            "tokenHashes",
+            "rules",
+            "anonymous",
+            "plaintext");
     require(root.path("rules").isArray(), "rules must be a list; an empty list denies all callers");
     List<Rule> rules = new ArrayList<>();
     for (JsonNode rule : root.path("rules")) {
@@ -114,7 +130,9 @@ public record AccessFile(Optional<Tokens> tokens, List<String> tokenHashes, List
     return new AccessFile(
         Optional.ofNullable(root.get("tokens")).map(AccessFile::tokens),
         strings(root, "tokenHashes"),
-        rules);
+        rules,
+        flag(root, "anonymous"),
+        flag(root, "plaintext"));
   }
 
   /** Returns SHA-256 of a token, or of the file that a router reports as in force, in hex. */
@@ -140,6 +158,12 @@ public record AccessFile(Optional<Tokens> tokens, List<String> tokenHashes, List
             .put("audience", given.audience())
             .set("jwks", tree(given.jwks(), "tokens.jwks")));
     tokenHashes.forEach(hash -> root.withArrayProperty("tokenHashes").add(hash));
+    if (anonymous) {
+      root.put("anonymous", true);
+    }
+    if (plaintext) {
+      root.put("plaintext", true);
+    }
     ArrayNode list = root.putArray("rules");
     for (Rule rule : rules) {
       ObjectNode entry = list.addObject();
@@ -176,6 +200,12 @@ public record AccessFile(Optional<Tokens> tokens, List<String> tokenHashes, List
             || (list.isArray() && list.valueStream().allMatch(JsonNode::isTextual)),
         member + " must be a list of strings");
     return list.valueStream().map(JsonNode::textValue).toList();
+  }
+
+  private static boolean flag(JsonNode root, String member) {
+    JsonNode value = root.path(member);
+    require(value.isMissingNode() || value.isBoolean(), member + " must be true or false");
+    return value.booleanValue();
   }
 
   private static JsonNode tree(String text, String what) {

@@ -95,12 +95,14 @@ public record TlsStatus(Optional<Peers> peers, Optional<Clients> clients) {
    *
    * @param authorities the CAs of client certificates
    * @param accessHash the SHA-256 digest of the access file in force, in hexadecimal
+   * @param anonymous whether that file admits clients without credentials
    * @param error why the files on disk are not in force
    */
   public record Clients(
       Optional<Certificate> certificate,
       List<Certificate> authorities,
       Optional<String> accessHash,
+      boolean anonymous,
       Optional<String> error) {
     public Clients {
       authorities = List.copyOf(authorities);
@@ -111,6 +113,7 @@ public record TlsStatus(Optional<Peers> peers, Optional<Clients> clients) {
           field(json, "certificate").map(Certificate::parse),
           parseAuthorities(json),
           field(json, "accessHash").map(JsonNode::asText),
+          json.path("anonymous").booleanValue(),
           field(json, "error").map(JsonNode::asText));
     }
 
@@ -118,6 +121,9 @@ public record TlsStatus(Optional<Peers> peers, Optional<Clients> clients) {
       certificate.ifPresent(own -> own.write(json.putObject("certificate")));
       writeAuthorities(json, authorities);
       accessHash.ifPresent(hash -> json.put("accessHash", hash));
+      if (anonymous) {
+        json.put("anonymous", true);
+      }
       error.ifPresent(text -> json.put("error", text));
     }
   }

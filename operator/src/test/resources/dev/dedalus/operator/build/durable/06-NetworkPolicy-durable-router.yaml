@@ -37,7 +37,9 @@ spec:
           dedalus.dev/protocol: "durable"
           dedalus.dev/role: "router"
   ingress:
-  - ports:
+  - from:
+    - podSelector: {}
+    ports:
     - port: 8080
       protocol: "TCP"
   - from:

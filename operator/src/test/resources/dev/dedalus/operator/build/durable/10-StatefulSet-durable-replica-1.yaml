@@ -35,6 +35,7 @@ spec:
     metadata:
       annotations:
         dedalus.dev/ready: "caught_up"
+        dedalus.dev/access-format: "2"
       labels:
         app.kubernetes.io/instance: "durable"
         app.kubernetes.io/name: "dedalus"

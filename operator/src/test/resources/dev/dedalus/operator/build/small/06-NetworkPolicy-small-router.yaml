@@ -37,7 +37,9 @@ spec:
           dedalus.dev/protocol: "small"
           dedalus.dev/role: "node"
   ingress:
-  - ports:
+  - from:
+    - podSelector: {}
+    ports:
     - port: 8080
       protocol: "TCP"
   - from:

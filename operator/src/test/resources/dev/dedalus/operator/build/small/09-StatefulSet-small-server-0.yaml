@@ -30,6 +30,8 @@ spec:
   serviceName: "small-peers"
   template:
     metadata:
+      annotations:
+        dedalus.dev/access-format: "2"
       labels:
         app.kubernetes.io/instance: "small"
         app.kubernetes.io/name: "dedalus"

@@ -43,7 +43,9 @@ spec:
           dedalus.dev/protocol: "split"
           dedalus.dev/role: "router"
   ingress:
-  - ports:
+  - from:
+    - podSelector: {}
+    ports:
     - port: 8080
       protocol: "TCP"
   - from:

@@ -30,6 +30,8 @@ spec:
   serviceName: "split-peers"
   template:
     metadata:
+      annotations:
+        dedalus.dev/access-format: "2"
       labels:
         app.kubernetes.io/instance: "split"
         app.kubernetes.io/name: "dedalus"

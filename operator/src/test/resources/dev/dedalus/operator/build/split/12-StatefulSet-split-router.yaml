@@ -27,6 +27,8 @@ spec:
   serviceName: "split-peers"
   template:
     metadata:
+      annotations:
+        dedalus.dev/access-format: "2"
       labels:
         app.kubernetes.io/instance: "split"
         app.kubernetes.io/name: "dedalus"
@@ -66,6 +68,10 @@ spec:
           value: "/etc/dedalus-peer-tls"
         - name: "DEDALUS_PEER_TLS_DOMAIN"
           value: "split.test.dedalus.internal"
+        - name: "DEDALUS_CLIENT_TLS_DIR"
+          value: "/etc/dedalus-client-tls"
+        - name: "DEDALUS_ACCESS_FILE"
+          value: "/etc/dedalus-access/access.json"
         image: "example/node:1"
         lifecycle:
           preStop:
@@ -111,7 +117,7 @@ spec:
         startupProbe:
           failureThreshold: 120
           httpGet:
-            path: "/healthz"
+            path: "/tls"
             port: "health"
           periodSeconds: 1
           timeoutSeconds: 2
@@ -121,6 +127,12 @@ spec:
           readOnly: true
         - mountPath: "/etc/dedalus-peer-tls"
           name: "peer-tls"
+          readOnly: true
+        - mountPath: "/etc/dedalus-client-tls"
+          name: "client-tls"
+          readOnly: true
+        - mountPath: "/etc/dedalus-access"
+          name: "access"
           readOnly: true
       enableServiceLinks: false
       securityContext:
@@ -149,6 +161,24 @@ spec:
               - key: "mode"
                 path: "mode"
               name: "split-tls-router"
+      - name: "client-tls"
+        projected:
+          sources:
+          - secret:
+              items:
+              - key: "tls.crt"
+                path: "tls.crt"
+              - key: "tls.key"
+                path: "tls.key"
+              name: "split-tls-clients"
+      - name: "access"
+        projected:
+          sources:
+          - configMap:
+              items:
+              - key: "access.json"
+                path: "access.json"
+              name: "split-access"
   updateStrategy:
     rollingUpdate:
       partition: 0

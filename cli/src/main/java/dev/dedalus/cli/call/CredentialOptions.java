@@ -1,6 +1,7 @@
-package dev.dedalus.cli;
+package dev.dedalus.cli.call;
 
 import com.nimbusds.jwt.SignedJWT;
+import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.cli.input.TextFile;
 import dev.dedalus.cli.running.RouterAccess;
 import dev.dedalus.cli.terminal.CommandException;
@@ -8,6 +9,7 @@ import dev.dedalus.client.Binding;
 import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.router.access.ClientPortFiles;
 import dev.dedalus.value.Sha256;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,7 @@ import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** The options for TLS and credentials of the commands that send requests. */
-final class CredentialOptions {
+public final class CredentialOptions {
   @Option(
       names = "--cacert",
       paramLabel = "FILE",
@@ -49,7 +51,7 @@ final class CredentialOptions {
   private Optional<Path> token = Optional.empty();
 
   /** Rejects options that cannot work with routers that have these files. */
-  void checkAgainst(ClientPortFiles routers) throws CommandException {
+  public void checkAgainst(ClientPortFiles routers) throws CommandException {
     if (routers.tls().isPresent() != usesTls()) {
       throw CommandException.usage(
           "both sides must use TLS, or neither; give --tls-cert together with --cacert");
@@ -64,17 +66,18 @@ final class CredentialOptions {
    *
    * @throws CommandException if an option lacks another one, or a file does not exist
    */
-  ClientSecurity security(InetAddress routers) throws CommandException {
+  public ClientSecurity security(InetAddress routers) throws CommandException {
     return security(RouterAccess.serverName(routers), false);
   }
 
   /** The same for the host of a URL, whose scheme may require TLS. */
-  ClientSecurity security(String host, boolean requiresTls) throws CommandException {
+  public ClientSecurity security(String host, boolean requiresTls) throws CommandException {
     return security(host, requiresTls, authorities, token);
   }
 
   /** The same for the routers of a binding, whose files replace the options that are not given. */
-  ClientSecurity security(Path directory, Binding binding) throws CommandException {
+  public ClientSecurity security(Path directory) throws CommandException {
+    Binding binding = binding(directory);
     Function<String, Optional<Path>> file =
         name -> Optional.of(directory.resolve(name)).filter(Files::exists);
     return security(
@@ -84,13 +87,22 @@ final class CredentialOptions {
         token.or(() -> file.apply(Binding.TOKEN_FILE).filter(_ -> certificate.isEmpty())));
   }
 
+  /** Reads a binding. */
+  public static Binding binding(Path directory) throws CommandException {
+    try {
+      return Binding.read(directory);
+    } catch (IOException invalid) {
+      throw CommandException.input(Causes.describe(invalid));
+    }
+  }
+
   private ClientSecurity security(
       String host, boolean requiresTls, Optional<Path> authorities, Optional<Path> token)
       throws CommandException {
     if (certificate.isPresent() != key.isPresent()) {
       throw CommandException.usage("--cert and --key must be given together");
     }
-    ClientPortOptions.requireExisting(List.of(authorities, certificate, key, token));
+    TextFile.requireExisting(List.of(authorities, certificate, key, token));
     ClientSecurity security = authorities.map(ClientSecurity::tls).orElse(ClientSecurity.NONE);
     if (usesTls() || requiresTls) {
       security = security.withServerName(serverName.orElse(host));
@@ -105,7 +117,7 @@ final class CredentialOptions {
    * Returns a hash of the certificate and of the token's subject, which stays the same when the
    * token is renewed.
    */
-  String caller() throws CommandException {
+  public String caller() throws CommandException {
     return Sha256.hex(
         (certificate.isPresent() ? TextFile.read(certificate.get()).text() : "")
             + (token.isPresent() ? subject(TextFile.read(token.get()).text().strip()) : ""),

@@ -1,4 +1,4 @@
-package dev.dedalus.cli;
+package dev.dedalus.cli.terminal;
 
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -7,7 +7,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Durations as {@code 500ms}, {@code 20s}, {@code 5m}, {@code 1h}; more than nothing. */
-final class DurationConverter implements ITypeConverter<Duration> {
+public final class DurationConverter implements ITypeConverter<Duration> {
   private static final Pattern FORM = Pattern.compile("([0-9]{1,6})(ms|s|m|h)");
 
   @Override

@@ -1,4 +1,4 @@
-package dev.dedalus.cli;
+package dev.dedalus.cli.terminal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
