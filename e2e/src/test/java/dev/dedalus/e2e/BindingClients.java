@@ -3,6 +3,8 @@ package dev.dedalus.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.testcluster.Capability;
+import java.util.Locale;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -16,8 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A pod that mounts a binding, in which curl and the three clients each repeat a request. The test
- * cluster has no images with them, so the pod also mounts the host's programs.
+ * A pod that mounts a binding, and for which curl and the three clients each repeat a request. The test
+ * cluster has no images with them, so they are the host's programs. They use the pod's network, its
+ * DNS settings and its mounted Secret.
  */
 final class BindingClients implements AutoCloseable {
   static final Path SOURCES =
@@ -29,81 +32,57 @@ final class BindingClients implements AutoCloseable {
 
   /** Starts the pod and the clients, which write their output into a folder. */
   BindingClients(SecuredProtocol protocol, Path folder) throws Exception {
+    protocol.store().cluster().require(Capability.NODE_NETWORK);
     this.protocol = protocol;
     this.folder = folder;
     String go = "cd clients/go && CGO_ENABLED=0 go build -trimpath -o %s/go-client %s/client.go";
     var _ = Plugin.run(List.of("sh", "-c", go.formatted(folder, SOURCES)));
-    String python =
-        Plugin.run(List.of("python3", "-c", "import sys; print(sys.base_prefix)")).strip();
-    String java = System.getProperty("java.home");
-    String classPath = System.getProperty("java.class.path");
-    Stream<String> libraries =
-        Stream.of(classPath.split(":"))
-            .filter(entry -> !entry.startsWith(Repository.ROOT.toString()));
-    startPod(
-        Stream.concat(
-                Stream.of(
-                    "/usr",
-                    "/lib",
-                    "/lib64",
-                    python,
-                    Repository.ROOT.toString(),
-                    folder.toString()),
-                Stream.concat(
-                    Stream.of(java),
-                    libraries.filter(
-                        entry -> entry.contains("netty") || entry.contains("jackson"))))
-            .distinct()
-            .toList());
-    start("curl", "sh " + SOURCES.resolve("client.sh"));
-    start("go", "./go-client");
+    String python = "env PYTHONPATH=%s/clients/python python3 -B %s/client.py";
+    String java = "%s/bin/java -XX:TieredStopAtLevel=1 -cp %s --source 25 %s/Client.java.txt";
+
+    Path pod = startPod();
+    Files.writeString(
+        folder.resolve("resolv.conf"), Files.readString(pod.resolve("root/etc/resolv.conf")));
+    start(pod, "curl", "sh " + SOURCES.resolve("client.sh"));
+    start(pod, "go", "./go-client");
+    start(pod, "python", python.formatted(Repository.ROOT, SOURCES));
     start(
-        "python",
-        "PYTHONPATH=%s/clients/python %s/bin/python3 -B %s/client.py"
-            .formatted(Repository.ROOT, python, SOURCES));
-    start(
+        pod,
         "java",
-        "%s/bin/java -XX:TieredStopAtLevel=1 -cp %s --source 25 %s/Client.java.txt"
-            .formatted(java, classPath, SOURCES));
+        java.formatted(System.getProperty("java.home"), System.getProperty("java.class.path"), SOURCES));
   }
 
-  private void startPod(List<String> hostPaths) throws IOException {
+  /** Returns the directory of the pod's process in {@code /proc}, which a unique argument reveals. */
+  private Path startPod() throws Exception {
+    long seconds = 100_000 + ProcessHandle.current().pid();
     String manifest =
         """
-        {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "clients"},
-         "spec": {"terminationGracePeriodSeconds": 0,
-          "containers": [{"name": "clients", "image": "testcluster.local/busybox:1",
-            "command": ["sleep", "3600"], "volumeMounts": [{"name": "binding", "mountPath": "/binding"}]}],
-          "volumes": [{"name": "binding", "secret": {"secretName": "%s"}}]}}
-        """;
-    ObjectNode pod =
-        (ObjectNode)
-            new ObjectMapper().readTree(manifest.formatted(protocol.status("binding.name")));
-    ArrayNode volumes = pod.withArray("/spec/volumes");
-    for (String path : hostPaths.stream().filter(one -> Files.exists(Path.of(one))).toList()) {
-      String name = "host-" + volumes.size();
-      volumes.addObject().put("name", name).putObject("hostPath").put("path", path);
-      pod.withArray("/spec/containers/0/volumeMounts")
-          .addObject()
-          .put("name", name)
-          .put("mountPath", path)
-          .put("readOnly", true);
-    }
-    Path file = Files.writeString(folder.resolve("pod.json"), pod.toString());
-    protocol.store().kubectl("apply", "--filename", file.toString());
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: clients}
+        spec:
+          terminationGracePeriodSeconds: 0
+          containers:
+            - name: clients
+              image: testcluster.local/busybox:1
+              command: [sleep, "%d"]
+              volumeMounts: [{name: binding, mountPath: /binding}]
+          volumes: [{name: binding, secret: {secretName: %s}}]
+        """
+            .formatted(seconds, protocol.status("binding.name"));
+    protocol.store().kubectl("apply", "--filename=" + Files.writeString(folder.resolve("pod.yaml"), manifest));
     protocol.store().kubectl("wait", "--for=condition=Ready", "pod/clients", "--timeout=120s");
+    return Path.of("/proc", Plugin.run(List.of("pgrep", "-fx", "sleep " + seconds)).strip());
   }
 
-  private void start(String name, String command) throws IOException {
-    List<String> words = new ArrayList<>(protocol.store().cluster().kubectlCommand());
-    words.addAll(List.of("--namespace", protocol.store().namespace(), "exec", "clients", "--"));
-    words.addAll(List.of("sh", "-c", "cd " + folder + " && " + command));
-    clients.put(
-        name,
-        new ProcessBuilder(words)
-            .redirectErrorStream(true)
-            .redirectOutput(output(name).toFile())
-            .start());
+  private void start(Path pod, String name, String command) throws IOException {
+    String script = "mount --bind resolv.conf /etc/resolv.conf && exec %s %s/root/binding";
+    ProcessBuilder client =
+        new ProcessBuilder(
+            "nsenter", "--net=" + pod.resolve("ns/net"), "unshare", "--mount", "sh", "-c", script.formatted(command, pod));
+    client.environment().keySet().removeIf(key -> key.toLowerCase(Locale.ROOT).endsWith("_proxy"));
+    client.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output(name).toFile());
+    clients.put(name, client.start());
   }
 
   private Path output(String name) {

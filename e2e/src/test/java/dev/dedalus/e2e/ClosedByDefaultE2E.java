@@ -36,17 +36,19 @@ class ClosedByDefaultE2E {
   /** Prints each port that accepts a connection, and its responses. Arguments are the addresses. */
   private static final String VISIT =
       """
+      send() { (printf '%%s HTTP/1.0\\r\\nContent-Type: application/json\\r\\nContent-Length: %%s\\r\\n\\r\\n%%s' \\
+        "$1" ${#2} "$2"; sleep 3) | nc -w 3 $address $port 2>&1; echo; }
       for address in "$@"; do for port in 7400 7401 8080 9400 9401 9402 9403; do (
         nc -w 1 $address $port -e true 2>/dev/null || exit 0
         echo "open $port"
-        for path in / /healthz /readyz /metrics /progress /tls /storage /openapi.json \
+        for path in / /healthz /readyz /metrics /progress /tls /storage /openapi.json \\
             /v1/dead-letters /q/health /q/metrics /ui/picture.json; do
-          wget -q -T 5 -O - http://$address:$port$path 2>&1; echo
+          send "GET $path" "" >$(mktemp /tmp/visit-XXXXXX) &
         done
         for name in a b; do
-          wget -q -T 5 -O - --header 'Content-Type: application/json' \
-            --post-data "$(printf '%s' $name)" http://$address:$port/v1/requests/note 2>&1; echo
+          send "POST /v1/requests/note" "$(printf '%s' $name)" >$(mktemp /tmp/visit-XXXXXX) &
         done
+        wait
       ) >/tmp/visit-$address-$port & done; done
       wait
       cat /tmp/visit-*; rm /tmp/visit-*
@@ -174,6 +176,7 @@ class ClosedByDefaultE2E {
             .map(line -> line.substring(5))
             .toList();
     assertTrue(!ports.contains("9400") || output.contains("dedalus_"), "the metrics are public");
+    assertTrue(!ports.contains("8080") || output.matches("(?s).*HTTP/1.. 40[13] .*"), output);
     return List.copyOf(new TreeSet<>(ports));
   }
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func main() {
-	client, err := dedalus.FromBinding("/binding", dedalus.Options{})
+	client, err := dedalus.FromBinding(os.Args[1], dedalus.Options{})
 	if err != nil {
 		log.Fatal(err)
 	}
