@@ -1,29 +1,42 @@
 package dev.dedalus.crds.manifest;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
-import dev.dedalus.admin.failure.Causes;
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
 
-/** Reads YAML documents into trees with places. */
+/** Reads YAML documents into trees with places. SnakeYAML resolves the aliases. */
 final class YamlTree {
+  private static final String MERGE = "<<";
   private static final int DEPTH_MAX = 50;
 
-  private final YAMLParser parser;
-  private final YamlAliases aliases = new YamlAliases();
-  private int depth;
+  /** Aliases of aliases would otherwise expand exponentially. */
+  private static final int REPEATED_VALUES_MAX = 10_000;
+
+  private final Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+  private int repeatedValues;
+
+  /** The latest place in the text that was reached, for errors that have no place of their own. */
+  private Place reached = Place.START;
 
   /** The text is not YAML. */
   static final class YamlException extends Exception {
@@ -44,26 +57,42 @@ final class YamlTree {
     }
   }
 
-  private YamlTree(YAMLParser parser) {
-    this.parser = parser;
-  }
+  private YamlTree() {}
 
-  /** Reads a text: its documents, without those that hold nothing. */
+  /** Returns the documents of a text, without the empty ones. */
   static List<Located> read(String text) throws YamlException {
-    try (YAMLParser parser = new YAMLFactory().createParser(text)) {
-      return new YamlTree(parser).documents();
-    } catch (JsonProcessingException e) {
-      throw broken(e);
-    } catch (IOException e) {
-      throw new YamlException(Place.START, firstLine(Causes.describe(e)));
+    YamlTree tree = new YamlTree();
+    try {
+      return tree.documents(tree.composer(text));
+    } catch (MarkedYAMLException e) {
+      Place place = e.getProblemMark() == null ? tree.reached : place(e.getProblemMark(), 1);
+      throw new YamlException(place, firstLine(Objects.toString(e.getProblem(), e.getMessage())));
+    } catch (YAMLException e) {
+      throw new YamlException(tree.reached, firstLine(String.valueOf(e.getMessage())));
     }
   }
 
-  private List<Located> documents() throws IOException, YamlException {
+  private Composer composer(String text) {
+    LoaderOptions options = new LoaderOptions();
+    options.setMaxAliasesForCollections(REPEATED_VALUES_MAX);
+    options.setNestingDepthLimit(DEPTH_MAX);
+    options.setTagInspector(_ -> true);
+    ParserImpl parser =
+        new ParserImpl(new StreamReader(text), options) {
+          @Override
+          public Event getEvent() {
+            Event event = super.getEvent();
+            reached = place(event.getStartMark(), 1);
+            return event;
+          }
+        };
+    return new Composer(parser, new Resolver(), options);
+  }
+
+  private List<Located> documents(Composer composer) throws YamlException {
     List<Located> documents = new ArrayList<>();
-    while (parser.nextToken() != null) {
-      Located document = value();
-      aliases.endDocument();
+    while (composer.checkNode()) {
+      Located document = value(composer.getNode(), 1);
       if (!document.isNothing()) {
         documents.add(document);
       }
@@ -74,94 +103,88 @@ final class YamlTree {
     return documents;
   }
 
-  private Located value() throws IOException, YamlException {
-    if (parser.isCurrentAlias()) {
-      return aliases.use(parser.getText(), here(1));
+  private Located value(Node node, int depth) throws YamlException {
+    Place place = place(node.getStartMark(), 1);
+    if (visited.add(node)) {
+      reached = place;
+    } else if (++repeatedValues > REPEATED_VALUES_MAX) {
+      throw new YamlException(
+          reached, "aliases (*name) expand to more than " + REPEATED_VALUES_MAX + " values");
     }
-    String name = parser.getObjectId();
-    Located value = plainValue();
-    if (name != null) {
-      aliases.name(name, value);
+    if (node instanceof ScalarNode scalar) {
+      String text = scalar.getValue();
+      return new Located.Scalar(
+          kind(scalar),
+          text,
+          text.contains("\n") ? place : place(node.getStartMark(), text.length()));
     }
-    return value;
+    if (depth > DEPTH_MAX) {
+      throw new YamlException(place, "objects and lists are nested deeper than " + DEPTH_MAX);
+    }
+    if (node instanceof SequenceNode sequence) {
+      List<Located> items = new ArrayList<>();
+      for (Node item : sequence.getValue()) {
+        items.add(value(item, depth + 1));
+      }
+      return new Located.Sequence(items, place);
+    }
+    return new Located.Mapping(fields((MappingNode) node, depth), place);
   }
 
-  private Located plainValue() throws IOException, YamlException {
-    JsonToken token = parser.currentToken();
-    return switch (token) {
-      case START_OBJECT -> mapping();
-      case START_ARRAY -> sequence();
-      case VALUE_STRING -> scalar(Located.ScalarKind.TEXT);
-      case VALUE_NUMBER_INT -> scalar(Located.ScalarKind.INTEGER);
-      case VALUE_NUMBER_FLOAT -> scalar(Located.ScalarKind.NUMBER);
-      case VALUE_TRUE, VALUE_FALSE -> scalar(Located.ScalarKind.TRUTH);
-      case VALUE_NULL -> scalar(Located.ScalarKind.NOTHING);
-      default -> throw new YamlException(here(1), "unexpected " + token);
-    };
-  }
-
-  private Located.Scalar scalar(Located.ScalarKind kind) throws IOException {
-    String text = parser.getText();
-    int lineEnd = text.indexOf('\n');
-    return new Located.Scalar(kind, text, here(lineEnd < 0 ? text.length() : 1));
-  }
-
-  private Located.Mapping mapping() throws IOException, YamlException {
-    Place place = here(1);
-    enter();
+  private Map<String, Located.Field> fields(MappingNode mapping, int depth) throws YamlException {
     Map<String, Located.Field> fields = new LinkedHashMap<>();
-    while (parser.nextToken() != JsonToken.END_OBJECT) {
-      String name = parser.currentName();
-      Place namePlace = here(name.length());
-      parser.nextToken();
-      if (fields.put(name, new Located.Field(namePlace, value())) != null) {
-        throw new YamlException(namePlace, "the field \"" + name + "\" appears twice");
+    for (NodeTuple field : mapping.getValue()) {
+      Mark start = field.getKeyNode().getStartMark();
+      if (!(field.getKeyNode() instanceof ScalarNode key)) {
+        throw new YamlException(place(start, 1), "the name of a field must be a string");
+      }
+      String name = key.getValue();
+      Place place = place(start, name.length());
+      if (fields.put(name, new Located.Field(place, value(field.getValueNode(), depth + 1)))
+          != null) {
+        throw new YamlException(place, "the field \"" + name + "\" appears twice");
       }
     }
-    depth--;
-    return new Located.Mapping(YamlAliases.merged(fields), place);
-  }
-
-  private Located.Sequence sequence() throws IOException, YamlException {
-    Place place = here(1);
-    enter();
-    List<Located> items = new ArrayList<>();
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
-      items.add(value());
+    Located.Field merge = fields.remove(MERGE);
+    if (merge != null) {
+      merge(merge, fields);
     }
-    depth--;
-    return new Located.Sequence(items, place);
+    return fields;
   }
 
-  private void enter() throws YamlException {
-    if (++depth > DEPTH_MAX) {
-      throw new YamlException(here(1), "objects and lists are nested deeper than " + DEPTH_MAX);
+  /**
+   * Adds the missing fields from {@code <<}. SnakeYAML's own merging reports errors after the
+   * object, and never ends if an object merges itself.
+   */
+  private static void merge(Located.Field merge, Map<String, Located.Field> fields)
+      throws YamlException {
+    for (Located other :
+        merge.value() instanceof Located.Sequence list ? list.items() : List.of(merge.value())) {
+      if (!(other instanceof Located.Mapping mapping)) {
+        throw new YamlException(merge.place(), MERGE + " needs an object, not " + other.kind());
+      }
+      mapping.fields().forEach(fields::putIfAbsent);
     }
   }
 
-  private Place here(int length) {
-    return place(((JsonParser) parser).currentTokenLocation(), length);
-  }
-
-  private static Place place(@Nullable JsonLocation location, int length) {
-    return location == null
-        ? Place.START
-        : new Place(
-            Math.max(1, location.getLineNr()),
-            Math.max(1, location.getColumnNr()),
-            Math.max(1, length));
-  }
-
-  /** What the YAML reader stumbled over, rather than what it was doing. */
-  private static YamlException broken(JsonProcessingException e) {
-    if (e.getCause() instanceof MarkedYAMLException marked
-        && marked.getProblem() != null
-        && marked.getProblemMark() != null) {
-      Mark mark = marked.getProblemMark();
-      Place place = new Place(mark.getLine() + 1, mark.getColumn() + 1, 1);
-      return new YamlException(place, firstLine(marked.getProblem()));
+  /** Like Kubernetes, this does not read {@code 1:30} as an integer in base 60. */
+  private static Located.ScalarKind kind(ScalarNode scalar) throws YamlException {
+    Tag tag = scalar.getTag();
+    String text = scalar.getValue();
+    if (tag.equals(Tag.BINARY)) {
+      throw new YamlException(place(scalar.getStartMark(), 1), "!!binary is not supported");
+    } else if (tag.equals(Tag.INT) && Resolver.INT.matcher(text).matches() && !text.contains(":")) {
+      return Located.ScalarKind.INTEGER;
+    } else if (tag.equals(Tag.FLOAT)) {
+      return Located.ScalarKind.NUMBER;
+    } else if (tag.equals(Tag.BOOL) && Resolver.BOOL.matcher(text).matches()) {
+      return Located.ScalarKind.TRUTH;
     }
-    return new YamlException(place(e.getLocation(), 1), firstLine(e.getOriginalMessage()));
+    return tag.equals(Tag.NULL) ? Located.ScalarKind.NOTHING : Located.ScalarKind.TEXT;
+  }
+
+  private static Place place(Mark mark, int length) {
+    return new Place(mark.getLine() + 1, mark.getColumn() + 1, Math.max(1, length));
   }
 
   private static String firstLine(String message) {

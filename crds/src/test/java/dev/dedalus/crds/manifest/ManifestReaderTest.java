@@ -8,6 +8,7 @@ import dev.dedalus.crds.Durability;
 import dev.dedalus.crds.Goals;
 import dev.dedalus.crds.PodSettings;
 import java.util.stream.Collectors;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ManifestReaderTest {
@@ -195,7 +196,21 @@ class ManifestReaderTest {
     String merged = String.valueOf(components.get("c"));
     assertTrue(merged.contains("cpu=50m") && merged.contains("{of=c}"), merged);
     String wrong = problems("spec: {program: *x}\n");
-    assertTrue(wrong.startsWith("DED-0801 4:17 : no earlier line defines the anchor &x;"), wrong);
+    assertTrue(wrong.startsWith("DED-0801 4:17 : found undefined alias x;"), wrong);
+  }
+
+  @Test
+  void aScalarCanHaveAnAnchor() {
+    DedalusProtocol protocol = read("spec: {program: {library: &x kv}, parameters: {a: *x}}\n");
+    assertEquals("\"kv\"", String.valueOf(protocol.spec().parameters().get("a")));
+  }
+
+  @Test
+  void nestingHasAnEnd() {
+    for (String value : List.of("&a [*a]", "&a {b: *a}", "&a {<<: *a, b: *a}", "[".repeat(9999))) {
+      String problem = problems("spec: " + value + "\n");
+      assertTrue(problem.startsWith("DED-0801 4:"), problem);
+    }
   }
 
   /** Ten lines that stand for a billion values. */
