@@ -1,6 +1,6 @@
 package dev.dedalus.health;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.dedalus.admin.health.LogVariables;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -98,14 +98,15 @@ public final class StreamLog implements Log {
           case TEXT ->
               "%s %s %s: %s\n".formatted(time, level, process, message.replace("\n", "\n  "));
           case JSON ->
-              "{\"time\":\"%s\",\"level\":\"%s\",\"process\":\"%s\",\"message\":\"%s\"}\n"
-                  .formatted(time, word(level), escape(process), escape(message));
+              JsonNodeFactory.instance
+                      .objectNode()
+                      .put("time", time)
+                      .put("level", word(level))
+                      .put("process", process)
+                      .put("message", message)
+                  + "\n";
         };
     stream.writeBytes(line.getBytes(StandardCharsets.UTF_8));
     stream.flush();
-  }
-
-  private static String escape(String text) {
-    return new String(JsonStringEncoder.getInstance().quoteAsString(text));
   }
 }
