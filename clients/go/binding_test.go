@@ -33,6 +33,26 @@ func TestABindingTrustsOnlyItsCurrentCAsAndItsHost(t *testing.T) {
 	}
 }
 
+func TestACallIsRetriedOnlyWhileTheTokenIsMissing(t *testing.T) {
+	server := httptest.NewServer(nil)
+	defer server.Close()
+	attempts := 0
+	client, err := New(server.URL, Options{Token: func() (string, error) {
+		if attempts++; attempts < 3 {
+			return TokenFile(filepath.Join(t.TempDir(), "token"))()
+		}
+		return "", os.ErrPermission
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer client.Close()
+	_, err = client.Call(t.Context(), "put", nil)
+	if !errors.Is(err, os.ErrPermission) || errors.Is(err, ErrUnknownOutcome) || attempts != 3 {
+		t.Errorf("after %d attempts: %v", attempts, err)
+	}
+}
+
 func TestADirectoryWithoutAURLIsNoBinding(t *testing.T) {
 	if _, err := FromBinding(t.TempDir(), Options{}); !errors.Is(err, os.ErrNotExist) {
 		t.Error(err)

@@ -45,7 +45,8 @@ type Options struct {
 	Repeatable []string
 }
 
-// TokenFile reads the token from a file each time, because Kubernetes rotates it.
+// TokenFile reads the token from a file each time, because Kubernetes rotates it. While the file
+// is missing, calls are retried.
 func TokenFile(path string) func() (string, error) {
 	return func() (string, error) {
 		token, err := os.ReadFile(path)

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"math/rand"
 	"net"
 	"net/http"
@@ -174,7 +175,8 @@ func (s *session) post(ctx context.Context, path string, body []byte, read func(
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}
 	request, err := s.request(httptrace.WithClientTrace(ctx, trace), path, body)
 	if err != nil {
-		return &failure{err: err}
+		// A local run has no token file while it restarts.
+		return &failure{err: err, temporary: errors.Is(err, fs.ErrNotExist)}
 	}
 	response, err := s.transport.RoundTrip(request)
 	if err != nil {

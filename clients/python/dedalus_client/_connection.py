@@ -55,7 +55,9 @@ class Connection:
             try:
                 headers["Authorization"] = "Bearer " + self._token().strip()
             except Exception as error:
-                raise AttemptError(error, uncertain=False, temporary=False) from error
+                # A local run has no token file while it restarts.
+                is_missing = isinstance(error, FileNotFoundError)
+                raise AttemptError(error, uncertain=False, temporary=is_missing) from error
         return headers
 
     def _connect(self) -> None:

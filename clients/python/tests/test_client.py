@@ -24,6 +24,17 @@ class ClientTest(unittest.TestCase):
                 for _ in range(10 * calls):
                     client.submit("put", {"value": text})
 
+    def test_a_call_is_retried_only_while_the_token_is_missing(self):
+        errors = [FileNotFoundError(), FileNotFoundError(), PermissionError()]
+
+        def token():
+            raise errors.pop(0)
+
+        with Client(self.url, token=token) as client:
+            error = client.submit("put").exception(60)
+        self.assertIsInstance(error, NotSentError)
+        self.assertIsInstance(error.__cause__, PermissionError)
+
     def test_bytes_and_sets_have_their_json_form(self):
         call = Call("put", {"a": b"a", "b": {2**63 - 1}}, 0, 1)
         self.assertIn(b'{"a":"YQ==","b":[9223372036854775807]}', call.line())

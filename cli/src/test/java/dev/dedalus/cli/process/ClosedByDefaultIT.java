@@ -11,6 +11,7 @@ import dev.dedalus.client.Binding;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.RequestException;
+import dev.dedalus.client.Retries;
 import dev.dedalus.value.Value;
 import java.io.IOException;
 import java.net.URI;
@@ -18,12 +19,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code run} and {@code dev} give to a client with the binding, and to one without it. */
 @Timeout(300)
@@ -92,6 +97,50 @@ class ClosedByDefaultIT {
           "5\n",
           shell(
               TestClient.SOURCES.resolve("python"), "python3 -B -c \"" + python + "\" " + binding));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("slow-clients")
+  void callsWaitForTheNewTokenAndCaOfARestart(boolean isKilled) throws Exception {
+    String python =
+        """
+        import sys, dedalus_client
+        client = dedalus_client.Client.from_binding(sys.argv[1], timeout=200)
+        print("ready", flush=True)
+        input()
+        print(client.call("add", {"n": 4}).fields["n"])
+        """;
+    try (Running first = run("--bind", "0.0.0.0")) {
+      String directory = first.description().path("binding").asText();
+      Binding binding = Binding.read(Path.of(directory));
+      Retries retries = new Retries(Duration.ofSeconds(200), Set.of("add"));
+      Process caller =
+          new ProcessBuilder("python3", "-B", "-c", python, directory)
+              .directory(TestClient.SOURCES.resolve("python").toFile())
+              .redirectErrorStream(true)
+              .start();
+      try (DedalusClient client =
+          DedalusClient.connect(
+              binding.address(), ClientOptions.newSession(), binding.security(), retries)) {
+        assertEquals("ready", caller.inputReader().readLine());
+        if (!isKilled) {
+          first.command().stop();
+          assertEquals(0, first.command().status());
+        }
+        first.command().close();
+        caller.getOutputStream().write('\n');
+        caller.getOutputStream().flush();
+        var reply = client.send("add", Value.of(1));
+
+        try (Running _ = run("--bind", "0.0.0.0", "--port=" + first.clientPort())) {
+          assertEquals(Value.of(2), reply.join().value("n"));
+          assertEquals(List.of("5"), caller.inputReader().lines().toList());
+        }
+      } finally {
+        caller.destroyForcibly();
+      }
     }
   }
 
