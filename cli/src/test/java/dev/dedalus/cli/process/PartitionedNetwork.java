@@ -10,7 +10,9 @@ import dev.dedalus.transport.address.AddressFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.PushbackInputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -30,7 +32,7 @@ import java.util.concurrent.Executors;
  */
 public final class PartitionedNetwork implements AutoCloseable {
   private static final int BODY_LENGTH_OFFSET = 8;
-  private static final int SECRET_BYTES = TransferSecret.random().line().length;
+  private static final byte[] ANY_SECRET = TransferSecret.random().line();
 
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory());
@@ -86,12 +88,12 @@ public final class PartitionedNetwork implements AutoCloseable {
     }
   }
 
-  /** The first frame, which follows the secret, names the plan and then the sender. */
+  /** The first frame, which may follow a secret, names the plan and then the sender. */
   private void relay(Socket incoming, String to, int port) {
     try (incoming) {
-      DataInputStream in = new DataInputStream(incoming.getInputStream());
-      byte[] secret = in.readNBytes(SECRET_BYTES);
-      ByteBuf first = readFrame(in);
+      PushbackInputStream in = new PushbackInputStream(incoming.getInputStream());
+      byte[] secret = readSecret(in);
+      ByteBuf first = readFrame(new DataInputStream(in));
       var _ = WireText.read(first.skipBytes(FrameLayout.HEADER_BYTES));
       String from = WireText.read(first);
       awaitLink(from, to);
@@ -103,6 +105,16 @@ public final class PartitionedNetwork implements AutoCloseable {
     } catch (IOException | MalformedFrameException | InterruptedException ended) {
       // The sender sees a broken connection, and opens another.
     }
+  }
+
+  /** Returns no bytes if the socket starts with a frame, as those of release 0.6.0 do. */
+  private static byte[] readSecret(PushbackInputStream in) throws IOException {
+    int first = in.read();
+    if (first < 0) {
+      throw new EOFException();
+    }
+    in.unread(first);
+    return in.readNBytes(first == ANY_SECRET[0] ? ANY_SECRET.length : 0);
   }
 
   private static ByteBuf readFrame(DataInputStream in) throws IOException {
