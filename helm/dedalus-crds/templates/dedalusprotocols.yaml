@@ -978,6 +978,9 @@ spec:
                 restore:
                   description: "Initializes a new protocol from a backup. A Job fetches the backup from object storage, or you send it with `kubectl dedalus restore`. The operator refuses to start on retained volumes that hold other data. A restore requires `spec.durability.mode: Log`."
                   properties:
+                    acceptRuleChange:
+                      description: Restores the backup although the program changes its rules in a component with several durable instances and no `log position`. Replicas that lagged in the backup can then diverge. See docs/operate/replicas.md.
+                      type: boolean
                     backup:
                       description: "The ID of the backup, as `kubectl dedalus backup` prints it, or `latest` for the latest backup in `source`. You cannot change the value later."
                       pattern: "^(?:b[0-9a-f]{11}|latest)$"

@@ -36,7 +36,12 @@ public record Restore(
         @Nullable ObjectStorage source,
     @JsonPropertyDescription(
             "The CPU, memory and ephemeral storage of the pod that fetches the backup.")
-        PodSettings.@Nullable Resources resources) {
+        PodSettings.@Nullable Resources resources,
+    @JsonPropertyDescription(
+            "Restores the backup although the program changes its rules in a component with"
+                + " several durable instances and no `log position`. Replicas that lagged in the"
+                + " backup can then diverge. See docs/operate/replicas.md.")
+        @Nullable Boolean acceptRuleChange) {
   /** The value of {@link #backup} that selects the latest backup. */
   public static final String LATEST = "latest";
 

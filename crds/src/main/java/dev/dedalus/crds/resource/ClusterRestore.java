@@ -62,20 +62,24 @@ public record ClusterRestore(
   /**
    * Returns what the nodes do with the rows of a backup.
    *
-   * @param acceptsRuleChange whether the user accepts that lagging replicas could diverge
+   * @param acceptsRuleChange whether the user accepts that lagging replicas could diverge, which
+   *     {@code spec.restore} can also state
    * @throws IOException if the plan's program cannot take the rows, or rebuild the omitted nodes
    */
   public Conversion conversionOf(BackupArchive backup, boolean acceptsRuleChange)
       throws IOException {
     Optional<String> divergence =
-        acceptsRuleChange || protocol.getSpec().at("/program/library").isTextual()
+        acceptsRuleChange
+                || protocol.getSpec().at("/restore/acceptRuleChange").asBoolean()
+                || protocol.getSpec().at("/program/library").isTextual()
             ? Optional.empty()
             : backup.program().changeTo(placement.program()).flatMap(RuleChange::warning);
     if (divergence.isPresent()) {
       throw new IOException(
           divergence.get()
-              + ". Declare the log position, restore with the backup's program, or use kubectl dedalus"
-              + " restore --accept-rule-change");
+              + ". To continue, set spec.restore.acceptRuleChange, or add --accept-rule-change to"
+              + " kubectl dedalus restore. Otherwise, delete the protocol and its claims, and"
+              + " restore with the backup's program");
     }
     new FaultTolerance(placement).requireRecoverable(backup.omitted());
     return backup.conversionTo(
