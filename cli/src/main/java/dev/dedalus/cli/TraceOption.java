@@ -8,8 +8,10 @@ import dev.dedalus.trace.TraceHeading;
 import dev.dedalus.trace.TraceHtml;
 import dev.dedalus.trace.TraceJson;
 import dev.dedalus.trace.TraceText;
+import dev.dedalus.wal.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +55,10 @@ final class TraceOption {
     ExplainedRun run = ExplainedRun.of(recorded);
     for (Path file : files) {
       try {
+        if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+          // Rows can contain the keys that were passed as parameters.
+          var _ = OwnerOnly.createFile(file);
+        }
         Files.writeString(file, format(file).apply(run, heading));
       } catch (IOException e) {
         throw CommandException.failed(NAME + ": cannot write " + file + ": " + e);

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,14 @@ class TraceOptionTest {
     String text = Files.readString(Path.of(file("a.txt")));
     assertTrue(text.startsWith("answers: ok\n") && text.contains("--seed 7 "), text);
     assertTrue(text.contains("+ tripped(50, \"a\")"), text);
+  }
+
+  @Test
+  void onlyItsOwnerCanReadANewTrace() throws IOException {
+    assertEquals(0, Outcome.of("test", "--trace", file("a.txt"), RELAY, "answers").status());
+    assertEquals(
+        PosixFilePermissions.fromString("rw-------"),
+        Files.getPosixFilePermissions(Path.of(file("a.txt"))));
   }
 
   @Test
