@@ -445,6 +445,7 @@ final class Execution {
     if (setup.model.isEmpty()) {
       return;
     }
+    setup.model.get().cover(history.operations(), coverage);
     LinearizationSearch.Verdict verdict = setup.model.get().check(history.operations());
     coverage.historyUndecided |= verdict == LinearizationSearch.Verdict.UNDECIDED;
     if (verdict == LinearizationSearch.Verdict.NOT_LINEARIZABLE) {

@@ -104,6 +104,17 @@ final class ReferenceModel {
     return LinearizationSearch.check(new State(initial, Set.of()), this::after, events);
   }
 
+  /** Records which request types have replies that {@link #check} skips, and which have others. */
+  void cover(List<History.Operation> operations, RunCoverage coverage) {
+    for (History.Operation operation : operations) {
+      if (operation.reply().isPresent()) {
+        boolean isSkipped = !block.comparesRejections() && isRejection(operation.reply().get());
+        (isSkipped ? coverage.skippedRequests : coverage.acceptedRequests)
+            .add(operation.request().relation());
+      }
+    }
+  }
+
   private List<State> after(State state, Event event) {
     if (transitions.size() >= TRANSITIONS_MAX) {
       transitions.clear();

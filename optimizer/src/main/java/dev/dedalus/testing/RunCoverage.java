@@ -12,6 +12,15 @@ import java.util.Set;
 final class RunCoverage {
   final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
   final Set<String> firedRules = new HashSet<>();
+
+  /**
+   * The request types with a reply that the model was not asked about, because it is a rejection.
+   */
+  final Set<String> skippedRequests = new HashSet<>();
+
+  /** The request types with any other reply. */
+  final Set<String> acceptedRequests = new HashSet<>();
+
   final List<Long> states = new ArrayList<>();
 
   /** The features that steer the search, each with the number of actions that first led to it. */

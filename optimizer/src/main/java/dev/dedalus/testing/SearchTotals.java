@@ -60,6 +60,8 @@ final class SearchTotals {
     sum.answeredRequests += run.answeredRequests;
     sum.preHeld |= run.preHeld;
     sum.firedRules.addAll(run.firedRules);
+    sum.skippedRequests.addAll(run.skippedRequests);
+    sum.acceptedRequests.addAll(run.acceptedRequests);
     run.faults.forEach((kind, count) -> sum.faults.merge(kind, count, Long::sum));
     if (bounds.isEmpty()) {
       run.states.forEach(states::add);
@@ -70,6 +72,16 @@ final class SearchTotals {
   TestResult passed() {
     if (!sum.preHeld && !setup.test.forbidding()) {
       return inconclusive(TestRunner.VACUOUS);
+    }
+    Optional<String> unchecked =
+        sum.skippedRequests.stream()
+            .filter(request -> !sum.acceptedRequests.contains(request))
+            .min(String::compareTo);
+    if (unchecked.isPresent()) {
+      return inconclusive(
+          "the program rejected every `%s` that it answered; if that is intended, write"
+                  .formatted(unchecked.get())
+              + " `linearizable with rejections`");
     }
     return undecidedHistories == runs
         ? inconclusive(

@@ -40,10 +40,18 @@ class ComparedRejectionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"invalid", "key-reused", "failed"})
-  void rejectingEverythingFailsOnlyIfTheTestAsks(String kind) {
+  void rejectingEveryRequestOfATypeFails(String kind) {
     String service = rejects(kind, ALWAYS);
     assertFalse(passes(service, accepts(ALWAYS)));
-    assertTrue(passes(service, SCRIPT, "", accepts(ALWAYS)));
+    String reason = failure(service, SCRIPT, "", accepts(ALWAYS)).orElseThrow().reason();
+    assertTrue(reason.startsWith("the program rejected every `add`"), reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"invalid", "key-reused", "failed"})
+  void rejectingSomeRequestsFailsOnlyIfTheTestAsks(String kind) {
+    assertFalse(passes(rejectsDuplicates(kind), accepts(ALWAYS)));
+    assertTrue(passes(rejectsDuplicates(kind), SCRIPT, "", accepts(ALWAYS)));
   }
 
   @ParameterizedTest
@@ -129,12 +137,17 @@ class ComparedRejectionsTest {
   }
 
   private static boolean passes(String service, String script, String clauses, String model) {
+    Optional<TestResult.Failure> failure = failure(service, script, clauses, model);
+    failure.ifPresent(found -> assertEquals("the history is not linearizable", found.reason()));
+    return failure.isEmpty();
+  }
+
+  private static Optional<TestResult.Failure> failure(
+      String service, String script, String clauses, String model) {
     // A program needs a rule for each of its replies.
     String rules = SET + accepts("n < 0") + service;
     String store = "component store { %s }".formatted(rules);
     String test = "test t { %s linearizable %s { %s } }".formatted(script, clauses, SET + model);
-    Optional<TestResult.Failure> failure = Tested.run(PROGRAM + store + test, 1).failure();
-    failure.ifPresent(found -> assertEquals("the history is not linearizable", found.reason()));
-    return failure.isEmpty();
+    return Tested.run(PROGRAM + store + test, 1).failure();
   }
 }
