@@ -91,7 +91,8 @@ public enum DiagnosticCode {
   SINGLE_USE("DED-0913", Severity.REFUSAL, "variable occurs only in a negation"),
   DISTINCT_VALUES("DED-0914", Severity.REFUSAL, "equal values count once"),
   SILENCED_SEND("DED-0916", Severity.WARNING, "one rule silences another"),
-  EQUAL_EFFECTS("DED-0917", Severity.REFUSAL, "equal effects of different rows happen once");
+  EQUAL_EFFECTS("DED-0917", Severity.REFUSAL, "equal effects of different rows happen once"),
+  CLIENT_IDENTITY("DED-0918", Severity.REFUSAL, "stored client used as an identity");
 
   private final String code;
   private final Severity severity;

@@ -43,7 +43,7 @@ class ClientPartitionsTest {
           request next(id: int) -> number;
           reply number(id: int, n: int);
           component counter {
-            table last(c: client, n: int) key (c) keep max(n);
+            table last(c: client, n: int) key (c) keep max(n); // allow DED-0918
             turn(c, id, index(; c)) :- next(c, id).
             last(c, n + i + 1)      :+ turn(c, _, i), last(c, n else 0).
             number@c(id, n + i)     :~ turn(c, id, i), last(c, n else 0).

@@ -4,6 +4,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.TriggeredRelations;
+import dev.dedalus.semantics.lint.ClientIdentity;
 import dev.dedalus.semantics.lint.SendWarnings;
 import dev.dedalus.semantics.lint.SerialColumns;
 import dev.dedalus.syntax.Declaration;
@@ -35,5 +36,6 @@ final class Warnings {
     ConstantAsVariableWarning.check(
         program, tests.stream().map(ScriptedTest::observer).toList(), report);
     MessageCycles.check(program, report);
+    report.addAll(ClientIdentity.check(program));
   }
 }

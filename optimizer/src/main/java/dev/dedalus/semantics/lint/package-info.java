@@ -1,4 +1,4 @@
-/** Analyses behind the warnings about sends and growing tables. They need not be exact. */
+/** Analyses behind the warnings about sends, growing tables and clients. They need not be exact. */
 @NullMarked
 package dev.dedalus.semantics.lint;
 
