@@ -978,6 +978,12 @@ spec:
                 restore:
                   description: "Initializes a new protocol from a backup. A Job fetches the backup from object storage, or you send it with `kubectl dedalus restore`. The operator refuses to start on retained volumes that hold other data. A restore requires `spec.durability.mode: Log`."
                   properties:
+                    arithmetic:
+                      description: "The arithmetic of the restored program. `Wrapping` keeps that of a backup from 0.6.0 or earlier, and `Checked` gives it up. Your own program needs the field for such a backup, unless it is a service. Set it when you create the protocol."
+                      enum:
+                        - Checked
+                        - Wrapping
+                      type: string
                     backup:
                       description: "The ID of the backup, as `kubectl dedalus backup` prints it, or `latest` for the latest backup in `source`. You cannot change the value later."
                       pattern: "^(?:b[0-9a-f]{11}|latest)$"

@@ -31,12 +31,23 @@ public record Restore(
         @Max(64)
         Integer shards,
     @JsonPropertyDescription(
+            "The arithmetic of the restored program. `Wrapping` keeps that of a backup from 0.6.0"
+                + " or earlier, and `Checked` gives it up. Your own program needs the field for such"
+                + " a backup, unless it is a service. Set it when you create the protocol.")
+        @Nullable Arithmetic arithmetic,
+    @JsonPropertyDescription(
             "The object storage from which a Job fetches the backup. If omitted, the nodes wait"
                 + " until you send the backup with `kubectl dedalus restore`.")
         @Nullable ObjectStorage source,
     @JsonPropertyDescription(
             "The CPU, memory and ephemeral storage of the pod that fetches the backup.")
         PodSettings.@Nullable Resources resources) {
+  /** What an integer overflow gives in a component. */
+  public enum Arithmetic {
+    Checked,
+    Wrapping
+  }
+
   /** The value of {@link #backup} that selects the latest backup. */
   public static final String LATEST = "latest";
 

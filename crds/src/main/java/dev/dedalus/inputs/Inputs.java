@@ -1,6 +1,7 @@
 package dev.dedalus.inputs;
 
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.plan.Workload;
@@ -39,6 +40,11 @@ public record Inputs(
   /** The same with logs. */
   public Inputs logged() {
     return new Inputs(name, program.logged(), workload, goals, profile);
+  }
+
+  /** The same with the arithmetic of plans before 0.7.0. */
+  public Inputs wrapping() {
+    return withProgram(program.with(ArithmeticMode.WRAPPING));
   }
 
   /** Returns these inputs with a program that has the same requests. */

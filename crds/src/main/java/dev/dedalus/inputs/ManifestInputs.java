@@ -129,7 +129,10 @@ public final class ManifestInputs {
       Function<Supplier<CheckResult>, CheckResult> cache) {
     SourceText source = new SourceText(manifest.file(), manifest.text());
     ManifestInputs reader = new ManifestInputs(source, manifest, configMap, revision, cache);
-    Optional<Inputs> inputs = reader.inputs();
+    Optional<Inputs> inputs =
+        reader
+            .inputs()
+            .map(read -> revision.equals(LibraryRevision.FIRST) ? read.wrapping() : read);
     return new ReadResult(
         source,
         Optional.of(manifest),

@@ -49,6 +49,11 @@ public record ReadResult(
         findings.stream().map(one -> one.isRefusal() ? one.asWarning() : one).toList());
   }
 
+  /** Returns the result for a program that keeps the arithmetic of plans before 0.7.0. */
+  public ReadResult wrapping() {
+    return new ReadResult(source, manifest, findings, runnable.map(Inputs::wrapping), files);
+  }
+
   /** Returns the same result with other findings. */
   ReadResult withFindings(List<Finding> others) {
     return new ReadResult(source, manifest, others, runnable, files);

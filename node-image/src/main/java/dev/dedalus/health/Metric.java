@@ -118,6 +118,12 @@ public enum Metric implements Registrable {
       "dedalus.step.failures",
       "Failed steps after which the node recovered its state. A step fails if it exceeds a"
           + " limit or a function throws an exception"),
+  OVERFLOWS(
+      NODE,
+      COUNTER,
+      "dedalus.arithmetic.overflows",
+      "Evaluations of an integer operation or a sum that overflowed in a component, and so had no"
+          + " value. The node's log names the operation"),
   TICKS(NODE, COUNTER, "dedalus.ticks", "Ticks executed in all steps"),
   ROWS_DERIVED(NODE, COUNTER, "dedalus.rows.derived", "Rows derived in all steps"),
   STEP_SECONDS(NODE, COUNTER, "dedalus.step.seconds", "Time spent in steps"),

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class NodeCounters {
   final SingleWriterCounter steps = new SingleWriterCounter();
   final SingleWriterCounter stepFailures = new SingleWriterCounter();
+  final SingleWriterCounter overflows = new SingleWriterCounter();
   final SingleWriterCounter ticks = new SingleWriterCounter();
   final SingleWriterCounter rowsDerived = new SingleWriterCounter();
   final SingleWriterCounter stepNanos = new SingleWriterCounter();
@@ -46,6 +47,7 @@ final class NodeCounters {
     this.registry = registry;
     Metric.STEPS.count(registry, steps);
     Metric.STEP_FAILURES.count(registry, stepFailures);
+    Metric.OVERFLOWS.count(registry, overflows);
     Metric.TICKS.count(registry, ticks);
     Metric.ROWS_DERIVED.count(registry, rowsDerived);
     Metric.STEP_SECONDS.count(

@@ -58,6 +58,7 @@ final class RuleExecutorFactory {
   private SendGuard sendGuard = SendGuard.NONE;
   private StoredGateRows gateRows = StoredGateRows.unlogged();
   private boolean recovering;
+  private boolean warmingUp;
   private Optional<Shard> failed = Optional.empty();
 
   /**
@@ -129,12 +130,15 @@ final class RuleExecutorFactory {
 
   /** Runs a {@link WarmUp}. It only saves time, so no failure of it stops the node. */
   void warmUp(Epoch life) {
+    warmingUp = true;
     try {
       var _ = WarmUp.run(settings, compiler, steps(life), Clock.SYSTEM);
     } catch (NotCompiledException | StepException | FunctionException expected) {
       // Generated requests can fail a step. The real start reports the other causes.
     } catch (IOException | RuntimeException failed) {
       log.accept("the warm-up failed, so the first steps may be slow: " + Causes.describe(failed));
+    } finally {
+      warmingUp = false;
     }
   }
 
@@ -181,14 +185,29 @@ final class RuleExecutorFactory {
   private StepSettings steps(Epoch life) {
     RateLimitedLog failures = new RateLimitedLog(log, System::nanoTime);
     FunctionRegistry functions =
-        FunctionRegistry.INSTALLED.reportingTo(failure ->
-            failures.log("function", "the step continues, although " + failure.getMessage()));
+        FunctionRegistry.INSTALLED
+            .reportingTo(failure ->
+                failures.log("function", "the step continues, although " + failure.getMessage()))
+            .reportingOverflowsTo(operation -> overflowed(operation, failures));
     return StepSettings.STANDARD
         .withLimits(StepLimits.STANDARD.withRequestBudget(BudgetVariables.read(System.getenv())))
         .withFunctions(functions)
         .withIncarnation(life.startMillis())
         .withRecovering(recovering)
         .withFailed(failed);
+  }
+
+  /** The generated requests of a warm-up run the same compiled rules, and do not count. */
+  private void overflowed(String operation, RateLimitedLog failures) {
+    if (!warmingUp) {
+      counters.overflows.increment();
+      failures.log(
+          operation,
+          "`"
+              + operation
+              + "` overflows and has no value, so its rule does not match; see"
+              + " docs/write/language.md#overflow");
+    }
   }
 
   /** Creates executors that use the reference evaluator, like {@link #start}. */

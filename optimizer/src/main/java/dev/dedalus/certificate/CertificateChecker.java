@@ -83,6 +83,7 @@ public final class CertificateChecker {
         .compile(stated.program(), stated.parameters())
         .filter(program -> program.parameters().equals(stated.parameters()))
         .map(program -> stated.isLogged() ? program.logged() : program.ephemeral())
+        .map(program -> program.with(stated.arithmetic()))
         .orElseThrow(
             () -> UnprovenException.of("program", "the program of the plan does not compile"));
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
@@ -213,6 +214,9 @@ final class DerivedPlan {
         .forEach(name -> parameters.set(name, stated.json().path("parameters").path(name)));
     if (placement.program().durable()) {
       json.put("durability", "Log");
+    }
+    if (placement.program().arithmetic() == ArithmeticMode.CHECKED) {
+      json.put("arithmetic", "checked");
     }
     ArrayNode steps = json.putArray("steps");
     stated.steps().forEach(step -> steps.add(step(step)));

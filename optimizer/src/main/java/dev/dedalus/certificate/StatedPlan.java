@@ -3,6 +3,7 @@ package dev.dedalus.certificate;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.encoding.Json;
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,6 +31,12 @@ record StatedPlan(
   /** Whether the parts write their durable relations to a WAL. */
   boolean isLogged() {
     return json.path("durability").asText().equals("Log");
+  }
+
+  ArithmeticMode arithmetic() {
+    return json.path("arithmetic").asText().equals("checked")
+        ? ArithmeticMode.CHECKED
+        : ArithmeticMode.WRAPPING;
   }
 
   static StatedPlan read(String text) throws UnprovenException {

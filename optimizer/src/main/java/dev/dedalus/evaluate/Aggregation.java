@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of an aggregating rule: of changed groups, the head's rows are computed anew. */
@@ -87,20 +88,27 @@ final class Aggregation {
     return columns;
   }
 
-  private Row head(Row group, Bucket bucket) {
-    if (bucket.size >= LARGE_ROWS && heads.containsKey(group)) {
-      return Row.of(
-          large.computeIfAbsent(group, _ -> running(bucket)).stream()
-              .map(RunningFold::value)
-              .toList());
+  /** Returns the head of a group, or null if one of its sums overflows. */
+  private @Nullable Row head(Row group, Bucket bucket) {
+    if (large.containsKey(group) || (bucket.size >= LARGE_ROWS && heads.containsKey(group))) {
+      List<RunningFold> running = large.computeIfAbsent(group, _ -> running(bucket));
+      return row(i -> running.get(i).value());
     }
     List<Row> rows = new ArrayList<>(bucket.size);
     for (int i = 0; i < bucket.size; i++) {
       rows.add(bucket.cells[i].row);
     }
+    return row(i -> rule.columns().get(i).of(rows));
+  }
+
+  private @Nullable Row row(IntFunction<@Nullable Value> column) {
     Value[] columns = new Value[rule.columns().size()];
     for (int i = 0; i < columns.length; i++) {
-      columns[i] = rule.columns().get(i).of(rows);
+      Value value = column.apply(i);
+      if (value == null) {
+        return null;
+      }
+      columns[i] = value;
     }
     return Row.wrap(columns);
   }

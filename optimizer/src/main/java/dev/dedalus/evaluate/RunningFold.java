@@ -1,10 +1,12 @@
 package dev.dedalus.evaluate;
 
 import dev.dedalus.evaluate.ir.Fold;
+import dev.dedalus.function.ExactSum;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One column of a large group's head, which follows each change instead of reading all rows again.
@@ -17,6 +19,7 @@ final class RunningFold {
   private final TreeMap<Row, Integer> counts = new TreeMap<>();
 
   private long sum;
+  private long upperHalves;
 
   RunningFold(Fold fold) {
     this.fold = fold;
@@ -39,18 +42,19 @@ final class RunningFold {
         && values.length > 0
         && values[0] instanceof Value.IntValue(long value)) {
       sum += sign * value;
+      upperHalves += sign * (value >> ExactSum.UPPER_SHIFT);
     }
   }
 
   /** Returns what {@link Fold#of} returns for the present rows, of which there is at least one. */
-  Value value() {
+  @Nullable Value value() {
     return switch (fold) {
       case Fold.Same _ -> counts.firstKey().get(0);
       case Fold.Choose choice -> counts.firstKey().get(columns.indexOf(choice.column()));
       case Fold.Over over ->
           switch (over.kind()) {
             case COUNT -> Value.of(counts.size());
-            case SUM -> Value.of(sum);
+            case SUM -> over.admit(sum, upperHalves) ? Value.of(sum) : null;
             case MIN -> counts.firstKey().get(0);
             case MAX -> counts.lastKey().get(0);
             case COLLECT ->

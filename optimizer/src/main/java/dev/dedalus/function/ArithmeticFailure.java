@@ -47,11 +47,31 @@ public record ArithmeticFailure(Kind kind) implements ProgramFunction {
   /** Returns the result of the function. */
   public boolean fails(long a, long b) {
     return switch (kind) {
-      case ADD -> ((a ^ (a + b)) & (b ^ (a + b))) < 0;
-      case SUBTRACT -> ((a ^ b) & (a ^ (a - b))) < 0;
-      case MULTIPLY -> Math.multiplyHigh(a, b) != (a * b) >> (Long.SIZE - 1);
-      case DIVIDE -> b == 0 || (a == Long.MIN_VALUE && b == -1);
+      case ADD -> addOverflows(a, b);
+      case SUBTRACT -> subtractOverflows(a, b);
+      case MULTIPLY -> multiplyOverflows(a, b);
+      case DIVIDE -> b == 0 || divideOverflows(a, b);
       case REMAINDER -> b == 0;
     };
+  }
+
+  /** Whether {@code a + b} overflows. These tests are small enough to be inlined everywhere. */
+  public static boolean addOverflows(long a, long b) {
+    return ((a ^ (a + b)) & (b ^ (a + b))) < 0;
+  }
+
+  /** Whether {@code a - b} overflows. */
+  public static boolean subtractOverflows(long a, long b) {
+    return ((a ^ b) & (a ^ (a - b))) < 0;
+  }
+
+  /** Whether {@code a * b} overflows. */
+  public static boolean multiplyOverflows(long a, long b) {
+    return Math.multiplyHigh(a, b) != (a * b) >> (Long.SIZE - 1);
+  }
+
+  /** Whether {@code a / b} overflows. */
+  public static boolean divideOverflows(long a, long b) {
+    return a == Long.MIN_VALUE && b == -1;
   }
 }

@@ -40,6 +40,8 @@ public final class FunctionRegistry {
   private final List<String> broken;
   private final Map<String, ProgramFunction> declared;
   private final Consumer<FunctionException> failures;
+  private final ArithmeticMode arithmetic;
+  private final Consumer<String> overflows;
 
   /**
    * A registry of the language's functions and these.
@@ -55,6 +57,8 @@ public final class FunctionRegistry {
     this.broken = List.copyOf(broken);
     this.declared = Map.of();
     this.failures = _ -> {};
+    this.arithmetic = ArithmeticMode.CHECKED;
+    this.overflows = _ -> {};
     SortedMap<String, List<ProgramFunction>> named = new TreeMap<>();
     installed.forEach(each -> named.computeIfAbsent(each.name(), _ -> new ArrayList<>()).add(each));
     for (ProgramFunction each : StandardFunctions.all()) {
@@ -77,13 +81,17 @@ public final class FunctionRegistry {
   private FunctionRegistry(
       FunctionRegistry base,
       Map<String, ProgramFunction> declared,
-      Consumer<FunctionException> failures) {
+      Consumer<FunctionException> failures,
+      ArithmeticMode arithmetic,
+      Consumer<String> overflows) {
     this.standard = base.standard;
     this.functions = base.functions;
     this.ambiguous = base.ambiguous;
     this.broken = base.broken;
     this.declared = Map.copyOf(declared);
     this.failures = failures;
+    this.arithmetic = arithmetic;
+    this.overflows = overflows;
   }
 
   /** The functions of the language and those that a class loader finds. */
@@ -94,12 +102,34 @@ public final class FunctionRegistry {
 
   /** Returns a registry in which these full names mean these functions. */
   public FunctionRegistry with(Map<String, ProgramFunction> byName) {
-    return new FunctionRegistry(this, byName, failures);
+    return new FunctionRegistry(this, byName, failures, arithmetic, overflows);
+  }
+
+  /** Returns a registry for a program with this arithmetic. */
+  public FunctionRegistry with(ArithmeticMode mode) {
+    return mode == arithmetic
+        ? this
+        : new FunctionRegistry(this, declared, failures, mode, overflows);
   }
 
   /** Returns a registry that reports the failures which {@link #TRY} and {@link #THROWS} catch. */
   public FunctionRegistry reportingTo(Consumer<FunctionException> listener) {
-    return new FunctionRegistry(this, declared, listener);
+    return new FunctionRegistry(this, declared, listener, arithmetic, overflows);
+  }
+
+  /** Returns a registry that reports the text of each checked operation that overflows. */
+  public FunctionRegistry reportingOverflowsTo(Consumer<String> listener) {
+    return new FunctionRegistry(this, declared, failures, arithmetic, listener);
+  }
+
+  /** The meaning of the arithmetic operators and of {@code sum}. */
+  public ArithmeticMode arithmetic() {
+    return arithmetic;
+  }
+
+  /** The listener of {@link #reportingOverflowsTo}. */
+  public Consumer<String> overflows() {
+    return overflows;
   }
 
   /**

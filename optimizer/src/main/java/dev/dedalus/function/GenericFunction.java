@@ -9,7 +9,13 @@ import java.util.Optional;
  * work on several types.
  */
 public sealed interface GenericFunction extends ProgramFunction
-    permits Pack, SetFunction, SetInsertion, StringFunction, TextFunction, Unpack {
+    permits Pack,
+        SetFunction,
+        SetInsertion,
+        StringFunction,
+        TextFunction,
+        Unpack,
+        WrappingFunction {
   /** Returns the type of the result, or empty if the function does not take these arguments. */
   Optional<Type> result(List<Type> arguments);
 

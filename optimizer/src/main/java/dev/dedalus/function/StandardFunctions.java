@@ -33,7 +33,10 @@ final class StandardFunctions {
         new StringFunction(StringFunction.Kind.SUBSTRING),
         new StringFunction(StringFunction.Kind.INDEX_OF),
         new StringFunction(StringFunction.Kind.TO_STRING),
-        new StringFunction(StringFunction.Kind.TO_INT));
+        new StringFunction(StringFunction.Kind.TO_INT),
+        new WrappingFunction(WrappingFunction.Kind.ADD),
+        new WrappingFunction(WrappingFunction.Kind.SUB),
+        new WrappingFunction(WrappingFunction.Kind.MUL));
   }
 
   /** The functions of generated rules, which have only their names with {@code self::}. */

@@ -95,7 +95,7 @@ public sealed interface Computation {
     }
   }
 
-  /** Arithmetic over integers; wraps. */
+  /** Arithmetic over integers. It wraps, so a key has a value wherever a rule's term has one. */
   record Arithmetic(Operator operator, Computation left, Computation right) implements Computation {
     @Override
     public Optional<Value> value(List<Value> inputs) {

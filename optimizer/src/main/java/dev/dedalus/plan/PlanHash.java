@@ -25,14 +25,18 @@ public final class PlanHash {
     return hash(json);
   }
 
-  /** The hash of a program with its parameters and its durability, which all its plans share. */
+  /**
+   * The hash of a program with its parameters, durability and arithmetic, which all its plans
+   * share.
+   */
   public static String ofProgram(String programText, CheckedProgram program) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     PlanTree.durability(json, program);
+    PlanTree.arithmetic(json, program);
     return Sha256.hex(
         String.join(
             "\n",
-            json.path(PlanTree.DURABILITY).asText(),
+            json.path(PlanTree.DURABILITY).asText() + json.path(PlanTree.ARITHMETIC).asText(),
             json.textNode(programText).toString(),
             PlanTree.parameters(program).toString()),
         BYTES);
@@ -50,6 +54,7 @@ public final class PlanHash {
     json.put("program", programText);
     json.set("parameters", PlanTree.parameters(placement.program()));
     PlanTree.durability(json, placement.program());
+    PlanTree.arithmetic(json, placement.program());
     ArrayNode list = json.putArray("steps");
     steps.forEach(step -> list.add(StepTree.write(step.step())));
     PlanTree.sharding(json, placement);

@@ -68,6 +68,7 @@ public final class PlanJson {
     json.put("program", plan.programText());
     json.set("parameters", PlanTree.parameters(plan.program()));
     PlanTree.durability(json, plan.program());
+    PlanTree.arithmetic(json, plan.program());
     PlanTree.courier(json, plan.program());
     json.set("goals", GoalsTree.write(plan.goals(), plan.placement().shards() > 1));
     json.set("workload", GoalsTree.write(plan.workload()));

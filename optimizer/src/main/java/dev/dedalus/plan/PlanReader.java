@@ -35,6 +35,7 @@ public final class PlanReader {
           "program",
           "parameters",
           PlanTree.DURABILITY,
+          PlanTree.ARITHMETIC,
           PlanTree.COURIER,
           "goals",
           "workload",
@@ -64,7 +65,7 @@ public final class PlanReader {
     json.object(FIELDS);
     Compilation compiled = Compilation.of(json);
     CheckedProgram program =
-        PlanTree.durability(json, compiled.program()).assumingRepeats(broadcastChannels(json));
+        asStated(json, compiled.program()).assumingRepeats(broadcastChannels(json));
     Replay replay = replay(program, json.field("steps"));
     Placement placement = replay.placement();
     compareSharding(json, placement);
@@ -95,7 +96,12 @@ public final class PlanReader {
   }
 
   static CheckedProgram program(JsonCursor json) throws PlanFormatException {
-    return PlanTree.durability(json, Compilation.of(json).program());
+    return asStated(json, Compilation.of(json).program());
+  }
+
+  private static CheckedProgram asStated(JsonCursor json, CheckedProgram program)
+      throws PlanFormatException {
+    return PlanTree.arithmetic(json, PlanTree.durability(json, program));
   }
 
   /** The program of a plan, which the certificate checker need not compile a second time. */

@@ -3,6 +3,7 @@ package dev.dedalus.plan;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Part;
@@ -27,7 +28,11 @@ final class PlanTree {
   /** The key of a plan whose routers need flow control for messages and timers. */
   static final String COURIER = "courier";
 
+  /** The key of a plan in which an overflow has no value. Without it, arithmetic wraps. */
+  static final String ARITHMETIC = "arithmetic";
+
   private static final String LOG = "Log";
+  private static final String CHECKED = "checked";
 
   private PlanTree() {}
 
@@ -55,6 +60,26 @@ final class PlanTree {
       throw stated.wrong("expected \"" + LOG + "\"");
     }
     return program.logged();
+  }
+
+  /** Records checked arithmetic. */
+  static void arithmetic(ObjectNode json, CheckedProgram program) {
+    if (program.arithmetic() == ArithmeticMode.CHECKED) {
+      json.put(ARITHMETIC, CHECKED);
+    }
+  }
+
+  /** The program with the arithmetic that a plan states. */
+  static CheckedProgram arithmetic(JsonCursor json, CheckedProgram program)
+      throws PlanFormatException {
+    if (json.node().path(ARITHMETIC).isMissingNode()) {
+      return program.with(ArithmeticMode.WRAPPING);
+    }
+    JsonCursor stated = json.field(ARITHMETIC);
+    if (!stated.text().equals(CHECKED)) {
+      throw stated.wrong("expected \"" + CHECKED + "\"");
+    }
+    return program.with(ArithmeticMode.CHECKED);
   }
 
   /** Adds the number of shards and the function that assigns keys to them, if there are several. */

@@ -1,5 +1,6 @@
 package dev.dedalus.replication;
 
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.semantics.CheckedProgram;
@@ -28,11 +29,12 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
 
   /**
    * Returns the logs whose replicas must be at one position when the programs change over. There
-   * are none if the programs and their parameters are equal. A declaration that only the new
-   * program has counts if the old program stores its position.
+   * are none if the programs, their parameters and their arithmetic are equal. A declaration that
+   * only the new program has counts if the old program stores its position.
    */
   public List<ReplicatedLog> logs() {
     if (before.parameters().equals(after.parameters())
+        && before.arithmetic() == after.arithmetic()
         && statements(before).equals(statements(after))) {
       return List.of();
     }
@@ -178,7 +180,7 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
       if (program.durable()
           && component.instances() > 1
           && KeptRelations.carried(component.rules()).anyMatch(component::keeps)) {
-        hashes.put(component.name(), hash(component));
+        hashes.put(component.name(), hash(component, program.arithmetic()));
       }
     }
     for (ReplicatedLog log : ReplicatedLog.of(program)) {
@@ -188,12 +190,16 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
     return hashes;
   }
 
-  private static String hash(Component component) {
+  private static String hash(Component component, ArithmeticMode arithmetic) {
     SortedSet<String> lines = new TreeSet<>();
     for (CheckedRule rule : component.rules()) {
       rule.written()
           .ifPresent(
               written -> lines.add(Printer.print(TermTree.map(written, RuleChange::withoutName))));
+    }
+    if (arithmetic == ArithmeticMode.CHECKED
+        && component.rules().stream().anyMatch(RuleChange::computes)) {
+      lines.add("checked arithmetic");
     }
     component.facts().forEach((name, rows) -> lines.add("fact " + name + rows));
     component
@@ -201,6 +207,13 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
         .forEach(
             (name, relation) -> relation.table().ifPresent(table -> lines.add(line(name, table))));
     return Sha256.hex(String.join("\n", lines), HASH_BYTES);
+  }
+
+  private static boolean computes(CheckedRule rule) {
+    return TermTree.all(TermTree.of(rule.rule())).stream()
+        .anyMatch(term ->
+            term instanceof Term.Arithmetic
+                || (term instanceof Term.Aggregate sum && sum.kind() == Term.AggregateKind.SUM));
   }
 
   /** Describes a table. Plans record the hash, so this text must not change. */

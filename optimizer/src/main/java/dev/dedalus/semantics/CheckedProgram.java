@@ -1,5 +1,6 @@
 package dev.dedalus.semantics;
 
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.value.Value;
@@ -23,6 +24,7 @@ import java.util.TreeSet;
  * @param repeating the channels whose messages the program tolerates more than once
  * @param durable whether nodes have after a crash what their components keep; else, where nothing
  *     is logged, they have nothing
+ * @param arithmetic the meaning of an overflow in its rules
  * @param service present if this program is the expansion of a replicated component. A program that
  *     was read from a plan has only the expansion.
  */
@@ -36,6 +38,7 @@ public record CheckedProgram(
     Sharding sharding,
     Set<String> repeating,
     boolean durable,
+    ArithmeticMode arithmetic,
     Optional<ReplicatedService> service) {
   public CheckedProgram {
     parameters = java.util.Collections.unmodifiableSortedMap(new java.util.TreeMap<>(parameters));
@@ -46,7 +49,7 @@ public record CheckedProgram(
     repeating = java.util.Collections.unmodifiableSet(new TreeSet<>(repeating));
   }
 
-  /** A program whose nodes keep what it says. */
+  /** A program whose nodes keep what it says, and whose arithmetic wraps. */
   public CheckedProgram(
       ParsedProgram source,
       SortedMap<String, Value> parameters,
@@ -64,6 +67,7 @@ public record CheckedProgram(
         Sharding.of(source),
         RepeatingChannels.of(source, components),
         true,
+        ArithmeticMode.WRAPPING,
         Optional.empty());
   }
 
@@ -78,6 +82,13 @@ public record CheckedProgram(
   public CheckedProgram ephemeral() {
     Copy copy = new Copy();
     copy.durable = false;
+    return copy.build();
+  }
+
+  /** Returns this program with another meaning of an overflow. */
+  public CheckedProgram with(ArithmeticMode mode) {
+    Copy copy = new Copy();
+    copy.arithmetic = mode;
     return copy.build();
   }
 
@@ -192,6 +203,7 @@ public record CheckedProgram(
     List<Component> components = components();
     Set<String> repeating = repeating();
     boolean durable = durable();
+    ArithmeticMode arithmetic = arithmetic();
     Optional<ReplicatedService> service = service();
 
     CheckedProgram build() {
@@ -205,6 +217,7 @@ public record CheckedProgram(
           sharding,
           repeating,
           durable,
+          arithmetic,
           service);
     }
   }

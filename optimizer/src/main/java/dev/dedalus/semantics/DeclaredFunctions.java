@@ -12,7 +12,10 @@ import java.util.TreeMap;
 public final class DeclaredFunctions {
   private DeclaredFunctions() {}
 
-  /** Returns a registry in which each {@code unpack} has its declared type. */
+  /**
+   * Returns a registry with the program's arithmetic, in which each {@code unpack} has its declared
+   * type.
+   */
   public static FunctionRegistry of(CheckedProgram program, FunctionRegistry registry) {
     Map<String, ProgramFunction> typed = new TreeMap<>();
     for (Function function : program.functions().values()) {
@@ -21,7 +24,7 @@ public final class DeclaredFunctions {
         typed.put(function.name(), new Unpack(type, node -> exists(program, node)));
       }
     }
-    return typed.isEmpty() ? registry : registry.with(typed);
+    return (typed.isEmpty() ? registry : registry.with(typed)).with(program.arithmetic());
   }
 
   /** The rules of a test are a program of their own, and see the nodes of the tested program. */

@@ -13,10 +13,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The functions on sets, strings and bytes, which a rule can call without a declaration. A call
- * such as {@code size(s)} is resolved to {@code self::size(s)}, so that it cannot be confused with
- * a relation or with an installed function. {@code starts_with(k, p)} is resolved to {@code
- * self::starts_with(k, p, true)}.
+ * The functions on sets, strings, bytes and integers, which a rule can call without a declaration.
+ * A call such as {@code size(s)} is resolved to {@code self::size(s)}, so that it cannot be
+ * confused with a relation or with an installed function. {@code starts_with(k, p)} is resolved to
+ * {@code self::starts_with(k, p, true)}.
  */
 public final class ImplicitFunctions {
   /** Their names, without the qualifier. */
@@ -34,7 +34,10 @@ public final class ImplicitFunctions {
           "to_int",
           "to_string",
           "trim",
-          "upper");
+          "upper",
+          "wrapping_add",
+          "wrapping_mul",
+          "wrapping_sub");
 
   private ImplicitFunctions() {}
 

@@ -102,8 +102,8 @@ public sealed interface Term {
   }
 
   /**
-   * {@code + - * / %}; integers wrap, division by 0 does not match. Unary minus is {@code 0 - x},
-   * folded for literals.
+   * {@code + - * / %}; division by 0 does not match. Unary minus is {@code 0 - x}, folded for
+   * literals.
    */
   enum Operator {
     ADD("+"),
@@ -123,7 +123,7 @@ public sealed interface Term {
       return symbol;
     }
 
-    /** The result, which wraps; null for a division by 0. */
+    /** The result before any check for overflow; null for a division by 0. */
     public @Nullable Value apply(long a, long b) {
       return takes(b) ? Value.of(of(a, b)) : null;
     }

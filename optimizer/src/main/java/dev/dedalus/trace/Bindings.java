@@ -1,9 +1,11 @@
 package dev.dedalus.trace;
 
 import dev.dedalus.evaluate.ir.Variables;
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.DeclaredFunctions;
+import dev.dedalus.semantics.Overflow;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Value;
@@ -40,6 +42,8 @@ public record Bindings(Map<String, Value> variables, FunctionRegistry functions)
       case Term.Arithmetic arithmetic ->
           value(arithmetic.left()) instanceof IntValue(long left)
                   && value(arithmetic.right()) instanceof IntValue(long right)
+                  && (functions.arithmetic() == ArithmeticMode.WRAPPING
+                      || !Overflow.occurs(arithmetic.operator(), left, right))
               ? arithmetic.operator().apply(left, right)
               : null;
       case Term.Extremum extremum ->

@@ -1,5 +1,6 @@
 package dev.dedalus.evaluate;
 
+import dev.dedalus.function.ArithmeticMode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.placement.Placement;
@@ -40,7 +41,8 @@ component c {
         Placement.asWritten(
             Checker.check(Parser.parse("p", PROGRAM).program().orElseThrow(), Map.of())
                 .program()
-                .orElseThrow());
+                .orElseThrow()
+                .with(ArithmeticMode.WRAPPING));
     StepFunction function =
         StepFunction.of(placement, placement.nodes().getFirst(), StepSettings.STANDARD);
     NodeState state = function.step(function.start(), List.of()).state();

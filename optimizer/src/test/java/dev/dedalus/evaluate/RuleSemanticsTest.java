@@ -109,9 +109,11 @@ class RuleSemanticsTest {
   }
 
   @Test
-  void arithmeticWraps() {
+  void anOverflowHasNoValue() {
     TestNode node = TestNode.of("out@s(x + 1) :~ a(x), self(s).");
-    assertEquals(List.of("out(" + Long.MIN_VALUE + ")"), node.step(a(Long.MAX_VALUE)));
+    assertEquals(
+        List.of("out(" + Long.MAX_VALUE + ")"),
+        node.step(a(Long.MAX_VALUE), a(Long.MAX_VALUE - 1)));
   }
 
   @Test

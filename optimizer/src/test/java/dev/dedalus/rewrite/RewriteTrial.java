@@ -1,5 +1,6 @@
 package dev.dedalus.rewrite;
 
+import dev.dedalus.function.ArithmeticMode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,6 +51,11 @@ final class RewriteTrial {
 
   private static Value value(Object column) {
     return column instanceof Integer number ? Value.of(number) : Value.of((String) column);
+  }
+
+  /** Returns a new trial of the same program, with the arithmetic of plans before 0.7.0. */
+  RewriteTrial wrapping() {
+    return new RewriteTrial(Placement.asWritten(base.program().with(ArithmeticMode.WRAPPING)));
   }
 
   /** A program without errors. */

@@ -169,6 +169,7 @@ class WatermarkPartitioningTest {
         List.of("forget 1: h >= -9223372036854775806", "forget 2: h >= -9223372036854775807"),
         trial(rules).apply(by("p")).claims().get("guards"));
     assertRefines(trial(rules).apply(by("p")));
+    assertRefines(trial(rules).wrapping().apply(by("p")));
     assertTrue(new WatermarkRun(careless(rules, "p")).difference().isPresent());
   }
 
@@ -281,9 +282,9 @@ class WatermarkPartitioningTest {
     assertTrue(new WatermarkRun(careless).difference().isPresent(), "the refusal is not needed");
   }
 
-  /** Partitions the rules as they are. */
+  /** Partitions the rules as they are. They wrap, because a proof must hold in both modes. */
   private static Placement careless(String rules, String key) {
-    Placement base = trial(rules).placement();
+    Placement base = trial(rules).wrapping().placement();
     Distribution keys =
         trial(TABLE + FEED + FORGET).apply(by(key)).placement().part("unit").distribution();
     return Partitions.of(base, base.part("unit"), by(key), keys);

@@ -1,6 +1,7 @@
 package dev.dedalus.cli.running;
 
 import dev.dedalus.inputs.Inputs;
+import dev.dedalus.inputs.LibraryUse;
 import dev.dedalus.library.RaftSchema;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.ProgramText;
@@ -18,12 +19,10 @@ import java.util.stream.Stream;
  * program, and not the revision.
  */
 final class LibraryChange {
-  private static final String LIBRARY = "library:";
-
   private LibraryChange() {}
 
   static boolean isLibraryProgram(Inputs inputs) {
-    return inputs.program().source().file().startsWith(LIBRARY);
+    return LibraryUse.isLibraryProgram(inputs.program());
   }
 
   /**
@@ -47,7 +46,7 @@ final class LibraryChange {
     if (inputs.program().service().isPresent()) {
       edits = edits.filter(statement -> isNewTable(statement, before));
     }
-    return added.stream().anyMatch(statement -> isInLibrary(statement.span()))
+    return added.stream().anyMatch(statement -> LibraryUse.isInLibrary(statement.span()))
         && edits.findAny().isEmpty();
   }
 
@@ -70,10 +69,6 @@ final class LibraryChange {
   }
 
   private static boolean isOwn(Span span) {
-    return span.line() > 0 && !isInLibrary(span);
-  }
-
-  private static boolean isInLibrary(Span span) {
-    return span.included().filter(file -> file.name().startsWith(LIBRARY)).isPresent();
+    return span.line() > 0 && !LibraryUse.isInLibrary(span);
   }
 }

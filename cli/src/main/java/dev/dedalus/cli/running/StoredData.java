@@ -1,6 +1,7 @@
 package dev.dedalus.cli.running;
 
 import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
@@ -69,14 +70,31 @@ public record StoredData(
         .isPresent();
   }
 
-  /** Returns the inputs for the next plan of this data, which has WALs and no fewer shards. */
+  /**
+   * Returns the inputs for the next plan of this data, which has WALs and no fewer shards. An
+   * unchanged program keeps its arithmetic.
+   */
   public Inputs adapt(Inputs inputs) {
-    Inputs logged = inputs.logged();
+    Inputs logged = (keepsWrapping(inputs) ? inputs.wrapping() : inputs).logged();
     if (!inputs.program().sharding().isDeclared()) {
       return logged;
     }
     int max = keepsShards(inputs) ? shards : inputs.goals().shards().max();
     return logged.withShards(new ShardBounds(shards, max));
+  }
+
+  /**
+   * Whether the data's plan wraps, and the user has changed neither the program nor its parameters.
+   * The library's own programs do not depend on wrapping, so a new revision of one is checked.
+   */
+  private boolean keepsWrapping(Inputs inputs) {
+    if (plan.isEmpty() || plan.get().program().arithmetic() == ArithmeticMode.CHECKED) {
+      return false;
+    }
+    Plan stored = plan.get();
+    return stored.programText().equals(ProgramText.of(inputs.program()))
+        ? stored.program().parameters().equals(inputs.program().parameters())
+        : !LibraryChange.isLibraryProgram(inputs) && LibraryChange.explains(stored, inputs);
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.admin.transfer.SnapshotSource;
 import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.crds.Restore;
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.replication.RuleChange;
@@ -67,10 +68,14 @@ public record ClusterRestore(
    */
   public Conversion conversionOf(BackupArchive backup, boolean acceptsRuleChange)
       throws IOException {
+    boolean isLibraryProgram = protocol.getSpec().at("/program/library").isTextual();
+    Optional<RuleChange> change =
+        isLibraryProgram ? Optional.empty() : backup.program().changeTo(placement.program());
+    if (change.isPresent()) {
+      requireStatedArithmetic(change.get(), protocol.getSpec().at("/restore/arithmetic").asText());
+    }
     Optional<String> divergence =
-        acceptsRuleChange || protocol.getSpec().at("/program/library").isTextual()
-            ? Optional.empty()
-            : backup.program().changeTo(placement.program()).flatMap(RuleChange::warning);
+        change.filter(_ -> !acceptsRuleChange).flatMap(RuleChange::warning);
     if (divergence.isPresent()) {
       throw new IOException(
           divergence.get()
@@ -81,6 +86,24 @@ public record ClusterRestore(
     return backup.conversionTo(
         placement.program(),
         protocol.getSpec().at("/plan/discard").valueStream().map(JsonNode::asText).toList());
+  }
+
+  /** The operator plans before it can read the backup, so the spec must state its arithmetic. */
+  static void requireStatedArithmetic(RuleChange change, String stated) throws IOException {
+    boolean wrapped = change.before().arithmetic() == ArithmeticMode.WRAPPING;
+    boolean wraps = change.after().arithmetic() == ArithmeticMode.WRAPPING;
+    if (wrapped && !wraps && !stated.equals(Restore.Arithmetic.Checked.name())) {
+      throw new IOException(
+          "the arithmetic of the backup's program wraps, but that of the new plan is checked. To keep"
+              + " it, delete this protocol and its PVCs, and create it with spec.restore.arithmetic:"
+              + " Wrapping. If the program does not rely on wrapping, set the field to Checked; see"
+              + " docs/write/language.md#overflow");
+    }
+    if (!wrapped && wraps && stated.equals(Restore.Arithmetic.Wrapping.name())) {
+      throw new IOException(
+          "the backup's program has checked arithmetic. Delete this protocol and its PVCs, and"
+              + " create it without spec.restore.arithmetic");
+    }
   }
 
   /**

@@ -12,11 +12,15 @@ import dev.dedalus.engine.storage.OrderedScan;
 import dev.dedalus.engine.storage.SetEncoding;
 import dev.dedalus.engine.storage.Table;
 import dev.dedalus.evaluate.WorkMeter;
+import dev.dedalus.evaluate.ir.OverflowCheck;
+import dev.dedalus.function.ArithmeticFailure;
 import java.lang.classfile.CodeBuilder;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.function.Consumer;
 
 /**
@@ -73,6 +77,12 @@ final class RuntimeMember {
   static final RuntimeMember LEAF_COMPARE =
       method(TermGenerator.LeafComparison.class, "compare", long.class, long.class);
 
+  static final RuntimeMember ADD_OVERFLOWS = overflowTest("addOverflows");
+  static final RuntimeMember SUBTRACT_OVERFLOWS = overflowTest("subtractOverflows");
+  static final RuntimeMember MULTIPLY_OVERFLOWS = overflowTest("multiplyOverflows");
+  static final RuntimeMember DIVIDE_OVERFLOWS = overflowTest("divideOverflows");
+  static final RuntimeMember OVERFLOW_REPORT = method(OverflowCheck.class, "report");
+
   private final Consumer<CodeBuilder> instruction;
 
   private RuntimeMember(Consumer<CodeBuilder> instruction) {
@@ -85,12 +95,19 @@ final class RuntimeMember {
     return code;
   }
 
+  private static RuntimeMember overflowTest(String name) {
+    return method(ArithmeticFailure.class, name, long.class, long.class);
+  }
+
   private static RuntimeMember method(Class<?> owner, String name, Class<?>... parameters) {
     try {
       ClassDesc declaring = accessible(owner);
-      MethodType signature =
-          MethodType.methodType(owner.getMethod(name, parameters).getReturnType(), parameters);
+      Method method = owner.getMethod(name, parameters);
+      MethodType signature = MethodType.methodType(method.getReturnType(), parameters);
       MethodTypeDesc type = MethodTypeDesc.ofDescriptor(signature.descriptorString());
+      if (Modifier.isStatic(method.getModifiers())) {
+        return new RuntimeMember(code -> code.invokestatic(declaring, name, type));
+      }
       return new RuntimeMember(
           owner.isInterface()
               ? code -> code.invokeinterface(declaring, name, type)

@@ -11,6 +11,7 @@ import dev.dedalus.evaluate.ir.IndexList;
 import dev.dedalus.evaluate.ir.Pattern;
 import dev.dedalus.function.ProgramFunction;
 import dev.dedalus.syntax.BodyItem.Comparator;
+import dev.dedalus.syntax.Term.Operator;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.lang.classfile.CodeBuilder;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -147,6 +149,18 @@ final class TermGenerator {
       }
       case ADD, SUBTRACT, MULTIPLY -> {}
     }
+    arithmetic
+        .check()
+        .ifPresent(check ->
+            overflowTest(arithmetic.operator(), right)
+                .ifPresent(test -> {
+                  Label fits = code.newLabel();
+                  load(left.pieces().getFirst());
+                  load(right.pieces().getFirst());
+                  test.emit(code).ifeq(fits);
+                  RuntimeMember.OVERFLOW_REPORT.emit(objects.load(code, check)).goto_(fail);
+                  code.labelBinding(fits);
+                }));
     load(left.pieces().getFirst());
     load(right.pieces().getFirst());
     switch (arithmetic.operator()) {
@@ -158,6 +172,20 @@ final class TermGenerator {
     }
     code.lstore(result);
     return new Operand(Type.Basic.INT, List.of(new Operand.Piece.Local(result)));
+  }
+
+  /** Returns the test of an operation, unless it cannot overflow with this right operand. */
+  private static Optional<RuntimeMember> overflowTest(Operator operator, Operand right) {
+    return switch (operator) {
+      case ADD -> Optional.of(RuntimeMember.ADD_OVERFLOWS);
+      case SUBTRACT -> Optional.of(RuntimeMember.SUBTRACT_OVERFLOWS);
+      case MULTIPLY -> Optional.of(RuntimeMember.MULTIPLY_OVERFLOWS);
+      case DIVIDE ->
+          right.pieces().getFirst() instanceof Operand.Piece.Fixed(long divisor) && divisor != -1
+              ? Optional.empty()
+              : Optional.of(RuntimeMember.DIVIDE_OVERFLOWS);
+      case REMAINDER -> Optional.empty();
+    };
   }
 
   private Operand select(Expression.Extremum extremum, Label fail) {

@@ -12,6 +12,7 @@ import dev.dedalus.engine.storage.RowOrder.Direction;
 import dev.dedalus.engine.storage.StoredRows;
 import dev.dedalus.evaluate.ir.Fold;
 import dev.dedalus.evaluate.ir.RuleSet.AggregateRule;
+import dev.dedalus.function.ExactSum;
 import dev.dedalus.syntax.Term.AggregateKind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,6 +52,9 @@ final class AggregateFunctions {
   private int group;
   private IntList rows = new IntList();
 
+  /** False once a sum of that group has overflowed. */
+  private boolean hasValue;
+
   /** Computes one column of the head, and writes its leaves at an offset. */
   private interface Folded {
     void write(int at);
@@ -84,19 +88,19 @@ final class AggregateFunctions {
         int[] leaves = columns.leavesOf(List.of(column));
         yield at -> copy(cells, from, leaves, at);
       }
-      case Fold.Over(AggregateKind kind, List<Integer> over) when addsUp(rule, columns, fold) ->
-          kind == AggregateKind.COUNT ? at -> made[at] = count : sum(over.getFirst());
-      case Fold.Over(AggregateKind kind, List<Integer> over)
+      case Fold.Over over when addsUp(rule, columns, fold) ->
+          over.kind() == AggregateKind.COUNT ? at -> made[at] = count : sum(over);
+      case Fold.Over(AggregateKind kind, List<Integer> over, _)
           when kind == AggregateKind.MAX || kind == AggregateKind.MIN ->
           best(over, kind == AggregateKind.MAX ? 1 : -1, over.getFirst());
-      case Fold.Over(AggregateKind kind, List<Integer> over) -> different(kind, over);
+      case Fold.Over over -> different(over);
       case Fold.Choose(int column, List<Integer> order) -> best(order, -1, column);
     };
   }
 
   /** Whether an aggregate is a count or a sum to which every row of a group contributes. */
   private static boolean addsUp(AggregateRule rule, RowLayout columns, Fold fold) {
-    return fold instanceof Fold.Over(AggregateKind kind, List<Integer> over)
+    return fold instanceof Fold.Over(AggregateKind kind, List<Integer> over, _)
         && (kind == AggregateKind.COUNT || kind == AggregateKind.SUM)
         && over.stream().distinct().count() == columns.types().size() - rule.groupSize();
   }
@@ -128,14 +132,25 @@ final class AggregateFunctions {
     };
   }
 
-  private Folded sum(int column) {
+  private Folded sum(Fold.Over sum) {
     int place = accumulators.size();
-    accumulators.add(new Accumulator.Sum(columns.offsets().get(column)));
-    return at -> made[at] = numbers[group * accumulators.size() + place];
+    int leaf = columns.offsets().get(sum.columns().getFirst());
+    accumulators.add(new Accumulator.Sum(leaf, 0));
+    if (sum.check().isEmpty()) {
+      return at -> made[at] = numbers[group * accumulators.size() + place];
+    }
+    accumulators.add(new Accumulator.Sum(leaf, ExactSum.UPPER_SHIFT));
+    return at -> {
+      int first = group * accumulators.size() + place;
+      made[at] = numbers[first];
+      hasValue = sum.admit(made[at], numbers[first + 1]);
+    };
   }
 
   /** Aggregates the distinct values of some columns. */
-  private Folded different(AggregateKind kind, List<Integer> over) {
+  private Folded different(Fold.Over fold) {
+    AggregateKind kind = fold.kind();
+    List<Integer> over = fold.columns();
     readsAllRows = true;
     DistinctValues values =
         new DistinctValues(
@@ -143,7 +158,11 @@ final class AggregateFunctions {
     distinctValues.add(values);
     return switch (kind) {
       case COUNT -> at -> made[at] = values.collect(body, rows).count();
-      case SUM -> at -> made[at] = values.collect(body, rows).sum();
+      case SUM ->
+          at -> {
+            made[at] = values.collect(body, rows).sum(0);
+            hasValue = fold.admit(made[at], values.sum(ExactSum.UPPER_SHIFT));
+          };
       case COLLECT -> at -> made[at] = values.collect(body, rows).set(budget);
       case MIN, MAX, CHOOSE, INDEX -> throw new IllegalArgumentException("not of values: " + kind);
     };
@@ -217,19 +236,21 @@ final class AggregateFunctions {
   }
 
   /**
-   * Computes the head of a group.
+   * Computes the head of a group, and returns whether it has one. It has none if a sum overflows.
    *
    * @param cells holds the group's key at offset {@code from}
    * @param count the number of rows in the group
    */
-  void make(int group, long[] cells, int from, int count) {
+  boolean make(int group, long[] cells, int from, int count) {
     this.group = group;
     this.cells = cells;
     this.from = from;
     this.count = count;
-    for (int i = 0; i < folds.length; i++) {
+    hasValue = true;
+    for (int i = 0; i < folds.length && hasValue; i++) {
       folds[i].write(starts[i]);
     }
+    return hasValue;
   }
 
   /** Releases excessive capacity. All groups must have numbers less than {@code top}. */
@@ -245,11 +266,11 @@ final class AggregateFunctions {
     /** Returns the value after an insertion (1) or a deletion (-1). The initial value is 0. */
     long follow(long before, int row, long[] cells, int from, int sign);
 
-    /** The sum of a leaf. */
-    record Sum(int leaf) implements Accumulator {
+    /** The wrapping sum of a leaf, with each value shifted to the right. */
+    record Sum(int leaf, int shift) implements Accumulator {
       @Override
       public long follow(long before, int row, long[] cells, int from, int sign) {
-        return before + sign * cells[from + leaf];
+        return before + sign * (cells[from + leaf] >> shift);
       }
     }
 

@@ -50,8 +50,9 @@ public final class CogroupAggregate {
     for (int row = 0; row < body.top; row++) {
       if (collect(row)) {
         folds.rescan(0, rows);
-        folds.make(0, body.cells, row * width, rows.size);
-        head.derive(folds.made, 0);
+        if (folds.make(0, body.cells, row * width, rows.size)) {
+          head.derive(folds.made, 0);
+        }
       }
       if (group.length == 0) {
         return;

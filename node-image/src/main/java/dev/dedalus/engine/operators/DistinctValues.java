@@ -51,11 +51,11 @@ final class DistinctValues {
     return values.size();
   }
 
-  /** The sum of their first column. */
-  long sum() {
+  /** The wrapping sum of their first column, with each value shifted to the right. */
+  long sum(int shift) {
     long sum = 0;
     for (int row = 0; row < values.top; row++) {
-      sum += values.cell(row, 0);
+      sum += values.cell(row, 0) >> shift;
     }
     return sum;
   }

@@ -120,16 +120,14 @@ final class GroupByOperator implements MemoryOwner {
       int group = touched.items[i];
       marked[group] = false;
       int from = group * made.length;
-      boolean is = counts[group] > 0;
-      if (is) {
-        make(group);
-      }
-      if (hasHead[group] && !(is && isMade(from))) {
+      boolean hasRows = counts[group] > 0;
+      boolean derives = hasRows && make(group);
+      if (hasHead[group] && !(derives && isMade(from))) {
         withdraw(group);
       }
-      if (!is) {
+      if (!hasRows) {
         groups.remove(group);
-      } else if (!hasHead[group]) {
+      } else if (derives && !hasHead[group]) {
         hasHead[group] = true;
         System.arraycopy(made, 0, heads, from, made.length);
         System.arraycopy(made, 0, head.key(), 0, made.length);
@@ -167,8 +165,9 @@ final class GroupByOperator implements MemoryOwner {
       }
       for (int group = 0; group < groups.top; group++) {
         budget.work.visit();
-        make(group);
-        head.derive(made, 0);
+        if (make(group)) {
+          head.derive(made, 0);
+        }
       }
     } finally {
       touched.clear();
@@ -181,15 +180,16 @@ final class GroupByOperator implements MemoryOwner {
     rows.clear();
     rows.add(0);
     folds.rescan(0, rows);
-    folds.make(0, body.page(0), 0, 1);
-    head.derive(folds.made, 0);
+    if (folds.make(0, body.page(0), 0, 1)) {
+      head.derive(folds.made, 0);
+    }
   }
 
   private boolean isMade(int from) {
     return Arrays.equals(heads, from, from + made.length, made, 0, made.length);
   }
 
-  private void make(int group) {
+  private boolean make(int group) {
     if (folds.needsRows(group)) {
       groups.copy(group, byGroup.key);
       if (!folds.tryReplaceLost(group)) {
@@ -201,7 +201,7 @@ final class GroupByOperator implements MemoryOwner {
         folds.rescan(group, rows);
       }
     }
-    folds.make(group, groups.page(group), groups.offset(group), counts[group]);
+    return folds.make(group, groups.page(group), groups.offset(group), counts[group]);
   }
 
   @Override

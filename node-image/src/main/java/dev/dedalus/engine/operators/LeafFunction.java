@@ -13,6 +13,7 @@ import dev.dedalus.function.ProgramFunction;
 import dev.dedalus.function.SetFunction;
 import dev.dedalus.function.TextFunction;
 import dev.dedalus.function.Unpack;
+import dev.dedalus.function.WrappingFunction;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.value.Type;
 import java.util.List;
@@ -33,6 +34,8 @@ interface LeafFunction {
               .map(size -> number(arguments -> size.of(arguments, 0)));
       case ArithmeticFailure failure ->
           Optional.of(number(arguments -> failure.fails(arguments[0], arguments[1]) ? 1 : 0));
+      case WrappingFunction wrapping ->
+          Optional.of(number(arguments -> wrapping.of(arguments[0], arguments[1])));
       case Pack _ -> Optional.of(pack(CanonicalEncoder.of(types.getFirst(), codec), blobs));
       case Unpack unpack -> Optional.of(unpack(CanonicalDecoder.of(unpack.type(), codec), blobs));
       case SetFunction(SetFunction.Kind kind) ->

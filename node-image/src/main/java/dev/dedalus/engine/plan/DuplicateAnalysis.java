@@ -55,7 +55,7 @@ public final class DuplicateAnalysis {
   }
 
   private static boolean ignoresDuplicates(Fold fold) {
-    return !(fold instanceof Fold.Over(AggregateKind kind, _))
+    return !(fold instanceof Fold.Over(AggregateKind kind, _, _))
         || kind == AggregateKind.MIN
         || kind == AggregateKind.MAX;
   }

@@ -56,7 +56,7 @@ final class HeadTypeInference {
           switch (fold) {
             case Fold.Same(int column) -> body.get(column);
             case Fold.Choose(int column, List<Integer> _) -> body.get(column);
-            case Fold.Over(Term.AggregateKind kind, List<Integer> columns) ->
+            case Fold.Over(Term.AggregateKind kind, List<Integer> columns, _) ->
                 switch (kind) {
                   case COUNT, SUM, INDEX -> Type.Basic.INT;
                   case COLLECT -> new Type.SetOf(body.get(columns.getFirst()));

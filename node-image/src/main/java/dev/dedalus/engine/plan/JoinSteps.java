@@ -130,7 +130,7 @@ final class JoinSteps {
         switch (expression) {
           case Expression.Slot _, Expression.Constant _ -> List.of();
           case Expression.Tuple tuple -> tuple.elements();
-          case Expression.Arithmetic(_, var left, var right) -> List.of(left, right);
+          case Expression.Arithmetic(_, var left, var right, _) -> List.of(left, right);
           case Expression.Extremum(_, var left, var right) -> List.of(left, right);
           case Expression.Call call -> call.arguments();
         };

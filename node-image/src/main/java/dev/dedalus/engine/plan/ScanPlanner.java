@@ -117,7 +117,8 @@ final class ScanPlanner {
                 Expression.Arithmetic(
                     var operator,
                     Expression.Constant(IntValue(long left)),
-                    Expression right)
+                    Expression right,
+                    _)
             && operator == Operator.SUBTRACT
             && left == 0
         ? column(steps.resolve(right), Direction.NEGATED)

@@ -144,7 +144,10 @@ record TopRows(
       case LESS ->
           Optional.of(
               new Expression.Arithmetic(
-                  Operator.SUBTRACT, value, new Expression.Constant(Value.of(1))));
+                  Operator.SUBTRACT,
+                  value,
+                  new Expression.Constant(Value.of(1)),
+                  Optional.empty()));
       case LESS_OR_EQUAL, EQUAL -> Optional.of(value);
       case GREATER, GREATER_OR_EQUAL, NOT_EQUAL -> Optional.empty();
     };
@@ -165,7 +168,10 @@ record TopRows(
     return term instanceof Term.Variable variable && variable.name().equals(name);
   }
 
-  /** Translates a reader's term, if it depends only on the group and always has a value. */
+  /**
+   * Translates a reader's term, if it depends only on the group and divides nothing. The result
+   * wraps, because a reader whose own term overflows accepts no row, and so needs no limit.
+   */
   private static Optional<Expression> translate(Term term, Map<String, Expression> ofGroup) {
     return switch (term) {
       case Term.Variable(String name, _) ->
@@ -175,7 +181,8 @@ record TopRows(
       case Term.Arithmetic(Operator operator, Term left, Term right, _) when operator.takes(0) ->
           translate(left, ofGroup)
               .flatMap(a ->
-                  translate(right, ofGroup).map(b -> new Expression.Arithmetic(operator, a, b)));
+                  translate(right, ofGroup)
+                      .map(b -> new Expression.Arithmetic(operator, a, b, Optional.empty())));
       case Term.Extremum(boolean max, Term left, Term right, _) ->
           translate(left, ofGroup)
               .flatMap(a -> translate(right, ofGroup).map(b -> new Expression.Extremum(max, a, b)));

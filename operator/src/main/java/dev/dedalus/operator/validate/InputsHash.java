@@ -31,7 +31,11 @@ public final class InputsHash {
   private static final ObjectMapper MAPPER =
       JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
   private static final int BYTES = 16;
-  private static final Pattern REVISION = Pattern.compile("r([0-9]{1,9})-");
+  private static final String WRAPPING = "wrapping-";
+  private static final Pattern REVISION = Pattern.compile("r([0-9]{1,9})-(" + WRAPPING + ")?");
+
+  /** The plans of earlier revisions all wrap, and so do not record it. */
+  private static final int CHECKED_REVISION = 7;
 
   /** As it was hashed before routers had settings of their pods, which no plan is made from. */
   private record RouterRange(int min, int max) {}
@@ -101,9 +105,23 @@ public final class InputsHash {
     }
   }
 
-  /** Adds the library revision in readable form, because plans record it only here. */
-  static String withRevision(String hash, LibraryRevision revision) {
-    return revision.equals(LibraryRevision.FIRST) ? hash : "r" + revision.number() + "-" + hash;
+  /**
+   * Adds the library revision in readable form, because plans record it only here.
+   *
+   * @param wraps whether the program keeps the arithmetic of an earlier plan
+   */
+  static String withRevision(String hash, LibraryRevision revision, boolean wraps) {
+    String mark = wraps && revision.number() >= CHECKED_REVISION ? WRAPPING : "";
+    return revision.equals(LibraryRevision.FIRST)
+        ? hash
+        : "r" + revision.number() + "-" + mark + hash;
+  }
+
+  /** Whether a stored plan is older than checked arithmetic, or continues such a plan. */
+  static boolean wraps(PlanResource plan) {
+    Matcher prefix = REVISION.matcher(PlanObject.inputs(plan));
+    return revision(plan).number() < CHECKED_REVISION
+        || (prefix.lookingAt() && prefix.group(2) != null);
   }
 
   /** Returns the library revision with which a stored plan was made. */

@@ -35,8 +35,10 @@ public final class ProgramChecker {
             ManifestReader.read("spec", request.manifest()).manifest().orElseThrow());
     String hash =
         InputsHash.ofProgram(manifest.protocol().spec(), request.configMap(), request.revision());
-    return ManifestInputs.of(
-        manifest, request.configMap(), request.revision(), check -> programs.of(hash, check));
+    ReadResult reading =
+        ManifestInputs.of(
+            manifest, request.configMap(), request.revision(), check -> programs.of(hash, check));
+    return request.wraps() ? reading.wrapping() : reading;
   }
 
   private static Reason reason(List<Finding> errors) {

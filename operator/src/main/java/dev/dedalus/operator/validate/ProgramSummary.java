@@ -2,7 +2,9 @@ package dev.dedalus.operator.validate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.encoding.JsonValues;
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.inputs.Inputs;
+import dev.dedalus.inputs.LibraryUse;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.inputs.ShardingClaim;
 import dev.dedalus.placement.Placement;
@@ -25,6 +27,8 @@ import java.util.function.Predicate;
  * The facts that a reconcile needs about a checked program, which stays in the planner process.
  *
  * @param hash as a plan of the program records it
+ * @param wrappingHash the same for a plan whose arithmetic wraps
+ * @param includesLibrary whether it is the user's own program, and includes files of the library
  * @param requests the names of the requests
  * @param workload the share of each request
  * @param sharded whether the program declares {@code sharded by}
@@ -36,6 +40,8 @@ import java.util.function.Predicate;
  */
 public record ProgramSummary(
     String hash,
+    String wrappingHash,
+    boolean includesLibrary,
     Map<String, JsonNode> parameters,
     List<String> requests,
     Map<String, Double> workload,
@@ -52,8 +58,11 @@ public record ProgramSummary(
     Map<String, Double> workload = new TreeMap<>();
     inputs.workload().requests().forEach(request -> workload.put(request.name(), request.share()));
     boolean sharded = program.sharding().isDeclared();
+    String text = ProgramText.of(program);
     return new ProgramSummary(
-        PlanHash.ofProgram(ProgramText.of(program), program),
+        PlanHash.ofProgram(text, program),
+        PlanHash.ofProgram(text, program.with(ArithmeticMode.WRAPPING)),
+        LibraryUse.includesLibrary(program),
         parameters,
         program.requests().stream().map(Request::relation).toList(),
         workload,

@@ -99,15 +99,19 @@ public sealed interface Validated {
       return InputsHash.ofSpec(inputsHash).equals(InputsHash.ofSpec(PlanObject.inputs(plan)));
     }
 
-    /** Whether a stored plan runs exactly this program, whichever revision it was made with. */
+    /**
+     * Whether a stored plan runs exactly this program, whichever revision and arithmetic it has.
+     */
     public boolean isProgramOf(PlanResource plan) {
-      return program.hash().equals(plan.getSpec().plan().program());
+      String stored = plan.getSpec().plan().program();
+      return program.hash().equals(stored) || program.wrappingHash().equals(stored);
     }
 
     /** Returns the spec with the revision of a plan in its hash, so that the plan stays in use. */
     public Valid withRevisionOf(PlanResource plan) {
       String hash =
-          InputsHash.withRevision(InputsHash.ofSpec(inputsHash), InputsHash.revision(plan));
+          InputsHash.withRevision(
+              InputsHash.ofSpec(inputsHash), InputsHash.revision(plan), source.wraps());
       return new Valid(spec, source, program, goals, hash);
     }
 

@@ -106,8 +106,14 @@ public final class Validation {
     return switch (outcome) {
       case CheckOutcome.Passed(var program, var goals) ->
           admit(
-              new Validated.Valid(
-                  spec, request, program, goals, InputsHash.withRevision(hash, request.revision())),
+              KeptArithmetic.apply(
+                  new Validated.Valid(
+                      spec,
+                      request,
+                      program,
+                      goals,
+                      InputsHash.withRevision(hash, request.revision(), false)),
+                  stored),
               stored);
       case CheckOutcome.Failed(Reason reason, String message) ->
           ranBefore && reason == Reason.ProgramInvalid

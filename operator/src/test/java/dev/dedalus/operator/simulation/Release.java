@@ -79,6 +79,8 @@ record Release(String image, ProgramChecks checks, PlanSearch search, int concur
         ? new CheckOutcome.Passed(
             new ProgramSummary(
                 program.hash(),
+                program.wrappingHash(),
+                program.includesLibrary(),
                 program.parameters(),
                 program.requests(),
                 program.workload(),

@@ -68,7 +68,8 @@ record SmallLimits(SortedMap<String, Value> values) {
             .toList();
     return Checker.checkForErrors(program.source().withDeclarations(declarations), parameters)
         .program()
-        .map(small -> program.durable() ? small.logged() : small.ephemeral());
+        .map(small -> program.durable() ? small.logged() : small.ephemeral())
+        .map(small -> small.with(program.arithmetic()));
   }
 
   private Declaration lowered(Declaration declaration) {

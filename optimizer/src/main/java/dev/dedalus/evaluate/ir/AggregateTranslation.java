@@ -137,7 +137,12 @@ final class AggregateTranslation {
       columns.add(groupSize + aggregated.size());
       aggregated.add(term);
     }
-    return new Fold.Over(aggregate.kind(), columns);
+    return new Fold.Over(
+        aggregate.kind(),
+        columns,
+        aggregate.kind() == AggregateKind.SUM
+            ? OverflowCheck.of(aggregate, rules.functions())
+            : Optional.empty());
   }
 
   private boolean isIndex(Term column) {

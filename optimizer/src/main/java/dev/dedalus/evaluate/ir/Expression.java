@@ -1,17 +1,19 @@
 package dev.dedalus.evaluate.ir;
 
 import dev.dedalus.function.ProgramFunction;
+import dev.dedalus.semantics.Overflow;
 import dev.dedalus.syntax.Term.Operator;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.IntValue;
 import dev.dedalus.value.Value.TupleValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A term whose variables are bound, as slots of a frame. */
 public sealed interface Expression {
-  /** Its value; null where it has none (division by 0, a function without one). */
+  /** Its value; null where it has none (an overflow, division by 0, a function without one). */
   @Nullable Value value(Value[] slots);
 
   /** The values of several; null where one has none. */
@@ -59,14 +61,21 @@ public sealed interface Expression {
     }
   }
 
-  /** Arithmetic over integers; wraps. */
-  record Arithmetic(Operator operator, Expression left, Expression right) implements Expression {
+  /** Arithmetic over integers, which wraps unless it has a check. */
+  record Arithmetic(
+      Operator operator, Expression left, Expression right, Optional<OverflowCheck> check)
+      implements Expression {
     @Override
     public @Nullable Value value(Value[] slots) {
-      return left.value(slots) instanceof IntValue(long a)
-              && right.value(slots) instanceof IntValue(long b)
-          ? operator.apply(a, b)
-          : null;
+      if (!(left.value(slots) instanceof IntValue(long a)
+          && right.value(slots) instanceof IntValue(long b))) {
+        return null;
+      }
+      if (check.isPresent() && Overflow.occurs(operator, a, b)) {
+        check.get().report();
+        return null;
+      }
+      return operator.apply(a, b);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.dedalus.evaluate.ir;
 
+import dev.dedalus.function.ExactSum;
 import dev.dedalus.syntax.Term.AggregateKind;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -8,12 +9,14 @@ import dev.dedalus.value.Value.SetValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What a column of an aggregating head makes of a group's rows; there is at least one row. */
 public sealed interface Fold {
-  /** The column's value. Rows are different from one another. */
-  Value of(List<Row> rows);
+  /** The column's value, or null if it overflows. Rows are different from one another. */
+  @Nullable Value of(List<Row> rows);
 
   /** A column of the group: the same in all rows. */
   record Same(int column) implements Fold {
@@ -23,14 +26,19 @@ public sealed interface Fold {
     }
   }
 
-  /** An aggregate over distinct values of some columns. */
-  record Over(AggregateKind kind, List<Integer> columns) implements Fold {
+  /**
+   * An aggregate over distinct values of some columns.
+   *
+   * @param check present for a sum that does not wrap
+   */
+  record Over(AggregateKind kind, List<Integer> columns, Optional<OverflowCheck> check)
+      implements Fold {
     public Over {
       columns = List.copyOf(columns);
     }
 
     @Override
-    public Value of(List<Row> rows) {
+    public @Nullable Value of(List<Row> rows) {
       return switch (kind) {
         case COUNT -> Value.of(distinct(rows).size());
         case SUM -> sum(rows);
@@ -53,14 +61,25 @@ public sealed interface Fold {
       return seen;
     }
 
-    private Value sum(List<Row> rows) {
+    /** Returns whether a sum has a value, and reports it otherwise. See {@link ExactSum}. */
+    public boolean admit(long sum, long upperHalves) {
+      if (check.isEmpty() || ExactSum.fits(sum, upperHalves)) {
+        return true;
+      }
+      check.get().report();
+      return false;
+    }
+
+    private @Nullable Value sum(List<Row> rows) {
       long sum = 0;
+      long upperHalves = 0;
       for (List<Value> values : distinct(rows)) {
         if (values.getFirst() instanceof IntValue(long value)) {
           sum += value;
+          upperHalves += value >> ExactSum.UPPER_SHIFT;
         }
       }
-      return Value.of(sum);
+      return admit(sum, upperHalves) ? Value.of(sum) : null;
     }
 
     private Value extreme(List<Row> rows, int direction) {

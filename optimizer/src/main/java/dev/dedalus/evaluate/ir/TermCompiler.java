@@ -37,7 +37,10 @@ public final class TermCompiler {
       case Term.Tuple tuple -> new Expression.Tuple(expressions(tuple.elements()));
       case Term.Arithmetic arithmetic ->
           new Expression.Arithmetic(
-              arithmetic.operator(), expression(arithmetic.left()), expression(arithmetic.right()));
+              arithmetic.operator(),
+              expression(arithmetic.left()),
+              expression(arithmetic.right()),
+              OverflowCheck.of(term, functions));
       case Term.Extremum extremum ->
           new Expression.Extremum(
               extremum.max(), expression(extremum.left()), expression(extremum.right()));

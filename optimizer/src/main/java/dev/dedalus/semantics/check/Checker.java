@@ -1,5 +1,6 @@
 package dev.dedalus.semantics.check;
 
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
@@ -11,6 +12,7 @@ import dev.dedalus.semantics.StrictMatcher;
 import dev.dedalus.semantics.notation.Notation;
 import dev.dedalus.semantics.replicated.CollectedReplies;
 import dev.dedalus.semantics.replicated.Expansion;
+import dev.dedalus.semantics.replicated.ExpansionProof;
 import dev.dedalus.semantics.replicated.FailureRules;
 import dev.dedalus.semantics.replicated.MergeProof;
 import dev.dedalus.semantics.replicated.OneNodeForm;
@@ -130,9 +132,17 @@ public final class Checker {
 
   private CheckResult checkProtocol(Map<String, Value> parameters, boolean warns) {
     Optional<CheckedProgram> checked =
-        run(parameters, warns).program().filter(one -> rowRules(source, one, report).isPresent());
+        run(parameters, warns)
+            .program()
+            .map(Checker::withArithmetic)
+            .filter(one -> rowRules(source, one, report).isPresent());
     checked.filter(_ -> warns).map(WorkWarnings::of).ifPresent(report::addAll);
     return new CheckResult(checked, report.sorted());
+  }
+
+  /** The rules of an expansion detect overflows themselves, and need the wrapped sums for that. */
+  private static CheckedProgram withArithmetic(CheckedProgram program) {
+    return ExpansionProof.isExpansion(program) ? program : program.with(ArithmeticMode.CHECKED);
   }
 
   private static Diagnostic asWritten(Diagnostic found) {
@@ -296,7 +306,10 @@ public final class Checker {
     return check(source, parameters, IncludedTexts.NONE, false);
   }
 
-  /** Finds the errors of an ordinary program that has neither includes nor notation left. */
+  /**
+   * Finds the errors of an ordinary program that has neither includes nor notation left. Its
+   * arithmetic wraps.
+   */
   public static CheckResult checkLowered(ParsedProgram source, Map<String, Value> parameters) {
     return new Checker(source).run(parameters, false);
   }
@@ -336,6 +349,7 @@ public final class Checker {
         program.sharding(),
         program.repeating(),
         program.durable(),
+        program.arithmetic(),
         service);
   }
 

@@ -6,7 +6,9 @@ import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.function.ProgramFunction;
 import dev.dedalus.function.Unpack;
 import dev.dedalus.function.ValueTypes;
+import dev.dedalus.semantics.Overflow;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Suggestion;
 import dev.dedalus.syntax.Term;
@@ -140,6 +142,14 @@ final class ConstantEvaluation {
           term.span(),
           "`" + term.operator().symbol() + "` needs two ints",
           "arithmetic is only defined for type int");
+    }
+    if (Overflow.occurs(term.operator(), a, b)) {
+      // The program of a stored plan must still compile, with the wrapped value.
+      report.add(
+          DiagnosticCode.CONSTANT_OVERFLOW,
+          term.span(),
+          "`" + Printer.print(term) + "` overflows",
+          "keep the result within 64 bits, or use `wrapping_add`, `wrapping_sub` or `wrapping_mul`");
     }
     Value result = term.operator().apply(a, b);
     return result == null ? byZero(term) : Optional.of(result);

@@ -319,7 +319,8 @@ final class OutcomeRules {
         new ParsedProgram(program.source().file(), "", test.name(), List.of(), List.of(source));
     return Optional.of(
         new ProgramAssembler(scope, inference, rows)
-            .assemble(text, new TreeMap<>(), List.of(), components));
+            .assemble(text, new TreeMap<>(), List.of(), components)
+            .with(program.arithmetic()));
   }
 
   private static Optional<Rule> first(List<Rule> rules, String relation) {

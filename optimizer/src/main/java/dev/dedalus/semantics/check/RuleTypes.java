@@ -9,6 +9,7 @@ import dev.dedalus.function.SetInsertion;
 import dev.dedalus.function.StringFunction;
 import dev.dedalus.function.TextFunction;
 import dev.dedalus.function.Unpack;
+import dev.dedalus.function.WrappingFunction;
 import dev.dedalus.semantics.Function;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
@@ -285,6 +286,9 @@ final class RuleTypes {
               "argument " + (i + 1) + " of " + title);
         }
       }
+      case WrappingFunction _ ->
+          arguments.forEach(argument ->
+              agree(graph.of(Type.Basic.INT, Span.NONE), argument, "an argument of " + title));
       case TextFunction text -> {
         int type = term(first);
         for (Term other : arguments.subList(1, arguments.size())) {

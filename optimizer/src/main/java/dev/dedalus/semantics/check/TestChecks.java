@@ -141,7 +141,7 @@ final class TestChecks {
     CheckResult checked =
         Checker.checkLowered(program.source().withDeclarations(declarations), program.parameters());
     report.addAll(checked.diagnostics().stream().filter(Diagnostic::isError).toList());
-    return checked.program();
+    return checked.program().map(one -> one.with(program.arithmetic()));
   }
 
   /** Returns the relations in a model's rules, and reports statements that a model cannot have. */

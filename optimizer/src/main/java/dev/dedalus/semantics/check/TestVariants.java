@@ -81,6 +81,7 @@ public final class TestVariants {
       checked
           .program()
           .map(one -> program.durable() ? one : one.ephemeral())
+          .map(one -> one.with(program.arithmetic()))
           .ifPresent(variants::add);
     }
     return Collections.unmodifiableList(variants);

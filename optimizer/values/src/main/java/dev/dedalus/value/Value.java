@@ -24,7 +24,7 @@ public sealed interface Value extends Comparable<Value> {
     return ValueOrder.compare(this, other);
   }
 
-  /** A 64-bit integer; arithmetic wraps. */
+  /** A signed 64-bit integer. */
   record IntValue(long value) implements Value {
     @Override
     public String toString() {
