@@ -1,8 +1,8 @@
 package dev.dedalus.evaluate;
 
-import dev.dedalus.function.ArithmeticMode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;

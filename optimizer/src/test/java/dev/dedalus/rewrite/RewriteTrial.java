@@ -1,6 +1,5 @@
 package dev.dedalus.rewrite;
 
-import dev.dedalus.function.ArithmeticMode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +8,7 @@ import dev.dedalus.certificate.Certificates;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.placement.ComputationText;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Key;

@@ -49,7 +49,8 @@ class KeptArithmeticTest {
   /** Runs a spec as an operator with the first library revision would. */
   private static SimulatedCluster deployed(String spec) {
     SimulatedCluster cluster =
-        new SimulatedCluster(Release.SIXTH.withoutRefusals().withSearch(PlanCache::planFirstRevision), spec);
+        new SimulatedCluster(
+            Release.SIXTH.withoutRefusals().withSearch(PlanCache::planFirstRevision), spec);
     cluster.settle();
     for (PlanResource plan : cluster.store.list(PlanResource.class)) {
       plan.getMetadata()
