@@ -1001,6 +1001,12 @@ spec:
                     acceptRuleChange:
                       description: Restores the backup although the program changes its rules in a component with several durable instances and no `log position`. Replicas that lagged in the backup can then diverge. See docs/operate/replicas.md.
                       type: boolean
+                    arithmetic:
+                      description: "The arithmetic of the restored program. `Wrapping` keeps that of a backup from 0.6.0 or earlier, and `Checked` gives it up. Your own program needs the field for such a backup, unless it is a service. Set it when you create the protocol."
+                      enum:
+                        - Checked
+                        - Wrapping
+                      type: string
                     backup:
                       description: "The ID of the backup, as `kubectl dedalus backup` prints it, or `latest` for the latest backup in `source`. You cannot change the value later."
                       pattern: "^(?:b[0-9a-f]{11}|latest)$"

@@ -8,6 +8,7 @@ import dev.dedalus.certificate.Certificates;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
+import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.placement.ComputationText;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Key;
@@ -50,6 +51,11 @@ final class RewriteTrial {
 
   private static Value value(Object column) {
     return column instanceof Integer number ? Value.of(number) : Value.of((String) column);
+  }
+
+  /** Returns a new trial of the same program, with the arithmetic of plans before 0.7.0. */
+  RewriteTrial wrapping() {
+    return new RewriteTrial(Placement.asWritten(base.program().with(ArithmeticMode.WRAPPING)));
   }
 
   /** A program without errors. */
