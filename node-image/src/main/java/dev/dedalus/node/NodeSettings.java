@@ -5,6 +5,7 @@ import dev.dedalus.placement.CarryingParts;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.ShardRange;
+import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
@@ -85,6 +86,7 @@ public record NodeSettings(
         .withTls(tls)
         .withDeployment(deployment)
         .withSecret(secret)
+        .withInputs(ExternalInputs.of(placement.program()))
         .withRouters(ReplyPaths.senders(placement).contains(node.name()) ? routers : 0)
         .withGroup(
             CarryingParts.othersOf(placement, node).stream()

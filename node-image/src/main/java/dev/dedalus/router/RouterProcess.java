@@ -8,6 +8,7 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.health.HealthServer;
 import dev.dedalus.health.Log;
 import dev.dedalus.health.ProcessMetrics;
+import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.request.Answer;
@@ -102,6 +103,7 @@ final class RouterProcess
         NetworkSettings.of(settings.planHash(), settings.name(), epoch, settings.port())
             .withTls(peerTls)
             .withDeployment(settings.deployment())
+            .withInputs(ExternalInputs.ofRouter(settings.placement()))
             .withSecret(TransferSecret.of(System.getenv()));
     this.network = new PeerNetwork(loop, peering, relations, this, registry, log);
     this.credit = CreditLedger.of(settings.placement(), network::queryQuota);

@@ -9,6 +9,7 @@ import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.transfer.Backup;
@@ -30,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A backup in which all servers of a shard have the rows and the log of its best survivor.
@@ -179,12 +181,11 @@ public final class SurvivorBackup {
             .orElseThrow();
     WalSchema schema = WalSchema.of(plan.placement(), node, plan.nodesHash());
     List<ShardSource> hosted = sources.subList(schema.shards().first(), schema.shards().end());
-    try (SnapshotBuilder snapshot = new SnapshotBuilder(schema, scratch)) {
+    AtomicReference<ExternalInputs> inputs = new AtomicReference<>(ExternalInputs.NONE);
+    copies.read(survivor(node, hosted.getFirst()), rows -> inputs.set(rows.owner().inputs()));
+    try (SnapshotBuilder snapshot = new SnapshotBuilder(schema.withInputs(inputs.get()), scratch)) {
       for (ShardSource source : hosted) {
-        PhysicalNode survivor =
-            new PhysicalNode(
-                node.part(), node.component(), source.state().server().ordinal(), node.partition());
-        copies.read(survivor.name(), rows -> copy(rows, source.shard().index(), snapshot));
+        copies.read(survivor(node, source), rows -> copy(rows, source.shard().index(), snapshot));
       }
       if (service.hasClock()) {
         for (ShardSource source : hosted) {
@@ -195,6 +196,12 @@ public final class SurvivorBackup {
       }
       snapshot.write(lifeMillis, to);
     }
+  }
+
+  /** Returns the name of the node that provides a shard in place of another. */
+  private static String survivor(PhysicalNode node, ShardSource source) {
+    int instance = source.state().server().ordinal();
+    return new PhysicalNode(node.part(), node.component(), instance, node.partition()).name();
   }
 
   private void copy(SnapshotFile rows, int shard, SnapshotBuilder snapshot) throws IOException {

@@ -7,6 +7,7 @@ import dev.dedalus.evaluate.gate.KeyedUpstream;
 import dev.dedalus.evaluate.gate.OutboxMismatchException;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.value.Row;
 import dev.dedalus.wal.ChangeBuffer;
@@ -79,6 +80,7 @@ final class OfflineReplay {
               plan.placement(), gate, node.partition(), stored.rows(), stored, feedback);
       outbox.forEach(end::received);
       if (end.mustReplay()) {
+        wal.log().requireInputs(ExternalInputs.of(plan.program()));
         var _ =
             BatchReplay.run(plan.placement(), node, wal.schema(), wal.log()::replay, end, changes);
         wal.log().write(changes, wal.log().lifeMillis());

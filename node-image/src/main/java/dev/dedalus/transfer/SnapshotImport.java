@@ -3,6 +3,7 @@ package dev.dedalus.transfer;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.placement.ShardRange;
 import dev.dedalus.plan.Conversion;
+import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.wal.SegmentHeader;
 import dev.dedalus.wal.SnapshotFile;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -43,9 +45,10 @@ final class SnapshotImport {
    * Imports the snapshot of one source node.
    *
    * @throws IOException if rows would be lost, because the logical nodes or the shards do not fit,
-   *     or their relation is no longer durable
+   *     or their relation is no longer durable, or if they were written with other external inputs
    */
   void add(SnapshotFile rows) throws IOException {
+    requireInputs(rows.owner());
     List<List<Target>> passes = passes(rows.owner());
     if (passes.isEmpty()) {
       throw new IOException(
@@ -59,6 +62,15 @@ final class SnapshotImport {
       try (SnapshotFile again = rows.reopen()) {
         copy(again, pass);
       }
+    }
+  }
+
+  private void requireInputs(SegmentHeader source) throws IOException {
+    ExternalInputs own = logs.firstEntry().getKey().kept().owner().inputs();
+    Optional<String> mismatch =
+        own.mismatch(source.inputs(), "the rows of " + source.node() + " were written with");
+    if (mismatch.isPresent()) {
+      throw new IOException(mismatch.get());
     }
   }
 

@@ -2,6 +2,7 @@ package dev.dedalus.transfer;
 
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.storage.StorageFile;
 import dev.dedalus.wal.DirectoryDisk;
@@ -19,7 +20,8 @@ record StoppedWal(WalSchema schema, Disk disk, InitialWal initial) implements Cl
    * @param folder the parent of the nodes' WAL directories
    */
   static StoppedWal open(Plan plan, Path folder, PhysicalNode node) throws IOException {
-    WalSchema schema = WalSchema.of(plan.placement(), node, plan.nodesHash());
+    WalSchema schema =
+        WalSchema.of(plan.placement(), node, plan.nodesHash()).withInputs(ExternalInputs.NONE);
     Disk disk = DirectoryDisk.take(folder.resolve(node.name()));
     try {
       return new StoppedWal(schema, disk, new InitialWal(disk, schema, StorageFile.floor(disk)));

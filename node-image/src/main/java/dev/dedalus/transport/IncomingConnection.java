@@ -1,9 +1,9 @@
 package dev.dedalus.transport;
 
 import dev.dedalus.frame.Frame;
-import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.transport.deployment.Identify;
 import dev.dedalus.transport.deployment.PlanClaim;
 import dev.dedalus.transport.forwarding.ForwardOpen;
 import dev.dedalus.transport.relay.RelayRequest;
@@ -148,7 +148,7 @@ final class IncomingConnection extends PeerConnection {
   private void askForIdentity(Channel channel) {
     askedForIdentity = true;
     ByteBuf out = channel.alloc().ioBuffer();
-    FrameLayout.end(out, FrameLayout.begin(out, FrameType.IDENTIFY));
+    new Identify(network.settings().inputs()).write(out);
     var _ = channel.writeAndFlush(out, channel.voidPromise());
   }
 
@@ -245,7 +245,8 @@ final class IncomingConnection extends PeerConnection {
     } else if (!hello.epoch().isSupported()) {
       // Every release knows this reason, and logs the text.
       refuse(channel, hello, Refuse.Reason.PLAN, Peer.tooOld(hello.from()));
-    } else if (settings.deployment().isPresent() && !askedForIdentity) {
+    } else if (!askedForIdentity
+        && (settings.deployment().isPresent() || !settings.inputs().isEmpty())) {
       askForIdentity(channel);
     } else if (!network.mayKnow(hello.from())) {
       refuse(channel, hello, Refuse.Reason.NAME, "too many peers");

@@ -1,6 +1,7 @@
 package dev.dedalus.transport;
 
 import dev.dedalus.admin.transfer.TransferSecret;
+import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.transport.deployment.DeploymentId;
 import dev.dedalus.transport.tls.PeerTls;
@@ -24,6 +25,7 @@ import java.util.Set;
  *     that is down; 0 if this process sends no replies
  * @param deployment peers with another identity are refused; if empty, none are
  * @param secret what every socket between the processes of a local protocol starts with
+ * @param inputs peers with other external inputs are refused
  */
 public record NetworkSettings(
     String plan,
@@ -37,7 +39,8 @@ public record NetworkSettings(
     Optional<PeerTls> tls,
     int routers,
     Optional<DeploymentId> deployment,
-    Optional<TransferSecret> secret) {
+    Optional<TransferSecret> secret,
+    ExternalInputs inputs) {
   /** The default acknowledgement timeout. */
   public static final int SILENCE_MILLIS_MAX = 3_000;
 
@@ -81,7 +84,8 @@ public record NetworkSettings(
         Optional.empty(),
         0,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        ExternalInputs.NONE);
   }
 
   /** Returns a copy with the given siblings. */
@@ -140,6 +144,13 @@ public record NetworkSettings(
     return copy.build();
   }
 
+  /** Returns a copy with the given external inputs. */
+  public NetworkSettings withInputs(ExternalInputs external) {
+    Copy copy = new Copy();
+    copy.inputs = external;
+    return copy.build();
+  }
+
   /** The components that a copy can change. The others come from this record. */
   private final class Copy {
     Set<String> siblings = siblings();
@@ -150,6 +161,7 @@ public record NetworkSettings(
     int routers = routers();
     Optional<DeploymentId> deployment = deployment();
     Optional<TransferSecret> secret = secret();
+    ExternalInputs inputs = inputs();
 
     NetworkSettings build() {
       return new NetworkSettings(
@@ -164,7 +176,8 @@ public record NetworkSettings(
           tls,
           routers,
           deployment,
-          secret);
+          secret,
+          inputs);
     }
   }
 }

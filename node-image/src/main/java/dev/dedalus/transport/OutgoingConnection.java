@@ -3,9 +3,11 @@ package dev.dedalus.transport;
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.transport.deployment.DeploymentCheck;
+import dev.dedalus.transport.deployment.Identify;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.Optional;
 
 /**
  * A connection that this process opened for sending. The peer answers with WELCOME or REFUSE, and
@@ -57,13 +59,7 @@ final class OutgoingConnection extends PeerConnection {
   @Override
   void frame(Channel channel, Frame frame) throws MalformedFrameException {
     switch (frame.type()) {
-      case IDENTIFY -> {
-        if (identified) {
-          throw new MalformedFrameException("a second IDENTIFY frame");
-        }
-        identified = true;
-        link.greet(channel, network.connector().deployment().claim(network.settings().plan()));
-      }
+      case IDENTIFY -> identify(channel, Identify.read(frame));
       case WELCOME -> {
         greeted = true;
         link.welcomed(channel, Welcome.read(frame));
@@ -101,6 +97,24 @@ final class OutgoingConnection extends PeerConnection {
           REPAIR,
           REPAIR_DATA ->
           throw new MalformedFrameException("a " + frame.type() + " frame from a receiver");
+    }
+  }
+
+  /** Each process opens its own channels, so peers with other inputs refuse each other. */
+  private void identify(Channel channel, Identify request) throws MalformedFrameException {
+    if (identified) {
+      throw new MalformedFrameException("a second IDENTIFY frame");
+    }
+    identified = true;
+    NetworkSettings settings = network.settings();
+    String peer = link.peerName();
+    Optional<String> mismatch = settings.inputs().mismatch(request.inputs(), peer + " runs with");
+    if (mismatch.isEmpty()) {
+      link.greet(channel, network.connector().deployment().claim(settings.plan()));
+    } else {
+      network.counters().connectionsRefused.increment();
+      network.logOnce("inputs of " + peer, "not connecting to " + peer + ": " + mismatch.get());
+      var _ = channel.close();
     }
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.encoding.Json;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.ShardRange;
+import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.plan.ShardScheme;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.SequencedMap;
  * @param sharding how the plan divides keys into shards
  * @param shards the shards that the node hosts. Each relation of each shard has its own number in
  *     the WAL: first come all relations of the first shard, then those of the second, and so on.
+ * @param inputs the external inputs with which the rows were computed
  */
 public record SegmentHeader(
     String node,
@@ -33,7 +35,8 @@ public record SegmentHeader(
     SequencedMap<String, Integer> instances,
     List<DurableRelation> relations,
     ShardScheme sharding,
-    ShardRange shards) {
+    ShardRange shards,
+    ExternalInputs inputs) {
   /** The limit on a node's shards times its durable relations. */
   public static final int NUMBERS_MAX = ChangeBuffer.LIFE;
 
@@ -55,6 +58,17 @@ public record SegmentHeader(
     }
   }
 
+  /** Creates a header without external inputs. */
+  public SegmentHeader(
+      String node,
+      String plan,
+      SequencedMap<String, Integer> instances,
+      List<DurableRelation> relations,
+      ShardScheme sharding,
+      ShardRange shards) {
+    this(node, plan, instances, relations, sharding, shards, ExternalInputs.NONE);
+  }
+
   /** Creates the header of a node in a plan with one shard. */
   public SegmentHeader(
       String node,
@@ -62,6 +76,11 @@ public record SegmentHeader(
       SequencedMap<String, Integer> instances,
       List<DurableRelation> relations) {
     this(node, plan, instances, relations, ShardScheme.UNSHARDED, ShardRange.WHOLE);
+  }
+
+  /** Returns this header with other external inputs. */
+  public SegmentHeader withInputs(ExternalInputs others) {
+    return new SegmentHeader(node, plan, instances, relations, sharding, shards, others);
   }
 
   /** Returns the WAL number of a relation, given by its index, in one of the node's shards. */
@@ -97,6 +116,9 @@ public record SegmentHeader(
     ObjectNode kept = json.putObject("relations");
     relations.forEach(
         relation -> kept.set(relation.name(), Json.MAPPER.valueToTree(relation.columns())));
+    if (!inputs.isEmpty()) {
+      json.set("inputs", inputs.toJson());
+    }
     int version = BlockFormat.UNSHARDED_VERSION;
     if (sharding.isSharded()) {
       version = BlockFormat.VERSION;
@@ -140,7 +162,8 @@ public record SegmentHeader(
               instances,
               relations,
               sharding,
-              range),
+              range,
+              ExternalInputs.read(json.path("inputs"))),
           json.path("life").longValue());
     }
   }

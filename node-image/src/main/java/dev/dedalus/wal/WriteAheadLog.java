@@ -1,5 +1,6 @@
 package dev.dedalus.wal;
 
+import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.wal.BlockFormat.Kind;
 import io.netty.buffer.ByteBuf;
@@ -32,13 +33,15 @@ public final class WriteAheadLog implements Closeable {
   private ActiveSegment active;
   private volatile long lifeMillis;
   private boolean marked;
+  private boolean hasUnrecordedInputs;
 
   /**
    * Opens the WAL in a directory, or creates one if the directory has none.
    *
-   * @param header identifies the node that must own the WAL
-   * @throws UnreadableWalException if the WAL is corrupt or has another owner; no file has been
-   *     changed
+   * @param header identifies the node that must own the WAL. The WAL retains the recorded external
+   *     inputs that this header lacks.
+   * @throws UnreadableWalException if the WAL is corrupt, or has another owner or other external
+   *     inputs; no file has been changed
    */
   public WriteAheadLog(Disk disk, SegmentHeader header, WalSettings settings) throws IOException {
     this(disk, header, settings, WalFloor.NONE);
@@ -48,10 +51,12 @@ public final class WriteAheadLog implements Closeable {
   public WriteAheadLog(Disk disk, SegmentHeader header, WalSettings settings, WalFloor floor)
       throws IOException {
     this.disk = disk;
-    this.header = header;
     this.settings = settings;
     this.recovery = new WalRecovery(disk, settings.say());
     this.found = recovery.find();
+    ExternalInputs recorded = found.map(one -> one.owner().inputs()).orElse(header.inputs());
+    this.header = header.withInputs(header.inputs().orElse(recorded));
+    this.hasUnrecordedInputs = !this.header.inputs().equals(recorded);
     this.preallocated = new PreallocatedSegment(disk, settings.fileBytes());
     this.snapshots =
         new CompactionScheduler(
@@ -73,11 +78,36 @@ public final class WriteAheadLog implements Closeable {
   }
 
   private void require(SegmentHeader before) throws UnreadableWalException {
-    if (!before.equals(header)) {
+    if (!before.withInputs(header.inputs()).equals(header)) {
       throw new UnreadableWalException(
           "%s contains the WAL of %s, but this node is %s"
               .formatted(disk, before.describe(), header.describe()));
     }
+    requireInputs(header.inputs(), before.inputs());
+  }
+
+  /** Requires that rules with these external inputs may continue from this WAL. */
+  public void requireInputs(ExternalInputs own) throws UnreadableWalException {
+    requireInputs(own, header.inputs());
+  }
+
+  private void requireInputs(ExternalInputs own, ExternalInputs recorded)
+      throws UnreadableWalException {
+    Optional<String> mismatch = own.mismatch(recorded, "the WAL in " + disk + " was written with");
+    if (mismatch.isPresent()) {
+      throw new UnreadableWalException(mismatch.get());
+    }
+  }
+
+  /** Only a new segment gets a new header. A full disk must not prevent a start. */
+  private void recordInputs() throws IOException {
+    hasUnrecordedInputs = false;
+    try {
+      preallocated.prepare();
+    } catch (IOException noRoom) {
+      return;
+    }
+    continueIn(active.next(header.write(lifeMillis), 0));
   }
 
   private ActiveSegment tail() throws IOException {
@@ -254,6 +284,9 @@ public final class WriteAheadLog implements Closeable {
    * @throws IOException if the changes may not be durable; the node must stop
    */
   public void write(ChangeBuffer changes, long life) throws IOException {
+    if (hasUnrecordedInputs) {
+      recordInputs();
+    }
     long before = System.nanoTime();
     if (life > lifeMillis) {
       lifeMillis = life;

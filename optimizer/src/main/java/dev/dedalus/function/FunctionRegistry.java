@@ -1,6 +1,7 @@
 package dev.dedalus.function;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,19 @@ public final class FunctionRegistry {
   /** Whether a name means an installed function whose failure fails the step. */
   public boolean isCustom(String name) {
     return find(name).filter(Guarded.class::isInstance).isPresent();
+  }
+
+  /** Returns the {@link JarHashes} of the custom functions among some names, by plain name. */
+  public SortedMap<String, List<String>> jarHashes(Collection<String> names) {
+    SortedMap<String, List<String>> hashes = new TreeMap<>();
+    for (String name : names) {
+      ProgramFunction found = find(name).orElse(null);
+      if ((found instanceof Attempt attempt ? attempt.function() : found) instanceof Guarded custom
+          && !custom.jarHashes().isEmpty()) {
+        hashes.put(custom.name(), custom.jarHashes());
+      }
+    }
+    return hashes;
   }
 
   /** Whether a function can have no value for arguments of the right types. */

@@ -8,22 +8,31 @@ import java.util.Optional;
 /**
  * Wraps a user-defined function. Its name, types and cost are read once. An exception, or a result
  * of the wrong type, fails the step with an error that names the function.
+ *
+ * @param jarHashes the {@link JarHashes} of its class; empty if it was not loaded from a file
  */
 record Guarded(
     String name,
     List<Optional<Type>> arguments,
     List<Type> results,
     double cost,
+    List<String> jarHashes,
     ProgramFunction function)
     implements ProgramFunction {
   Guarded {
     arguments = List.copyOf(arguments);
     results = List.copyOf(results);
+    jarHashes = List.copyOf(jarHashes);
   }
 
-  static Guarded of(ProgramFunction function) {
+  static Guarded of(ProgramFunction function, List<String> jarHashes) {
     return new Guarded(
-        function.name(), function.arguments(), function.results(), function.cost(), function);
+        function.name(),
+        function.arguments(),
+        function.results(),
+        function.cost(),
+        jarHashes,
+        function);
   }
 
   /**

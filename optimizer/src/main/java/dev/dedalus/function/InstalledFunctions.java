@@ -1,8 +1,13 @@
 package dev.dedalus.function;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.regex.Pattern;
@@ -16,6 +21,7 @@ final class InstalledFunctions {
 
   private final List<ProgramFunction> functions = new ArrayList<>();
   private final List<String> broken = new ArrayList<>();
+  private final Map<Path, List<String>> hashesByJar = new HashMap<>();
 
   private InstalledFunctions() {}
 
@@ -57,7 +63,7 @@ final class InstalledFunctions {
   private void add(ProgramFunction function) {
     String origin = function.getClass().getName();
     try {
-      Guarded guarded = Guarded.of(function);
+      Guarded guarded = Guarded.of(function, jarHashes(function));
       if (!NAME.matcher(guarded.name()).matches()) {
         broken.add(origin + ": `" + guarded.name() + "` is not a valid function name");
       } else if (guarded.results().isEmpty()) {
@@ -68,8 +74,17 @@ final class InstalledFunctions {
       } else {
         functions.add(guarded);
       }
-    } catch (RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       broken.add(origin + ": " + e);
     }
+  }
+
+  /** Reads a jar when its classes are loaded, because a build may overwrite the file later. */
+  private List<String> jarHashes(ProgramFunction function) throws IOException {
+    Optional<Path> jar = JarHashes.locate(function.getClass());
+    if (jar.isPresent() && !hashesByJar.containsKey(jar.get())) {
+      hashesByJar.put(jar.get(), JarHashes.of(jar.get()));
+    }
+    return jar.map(hashesByJar::get).orElse(List.of());
   }
 }

@@ -2,6 +2,7 @@ package dev.dedalus.cli.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.dedalus.function.JarHashes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,8 +23,12 @@ final class FunctionJar {
     return page.substring(start, page.indexOf("```", start));
   }
 
-  /** Compiles the source of the class {@code shop.Half} into a jar in a directory. */
-  static Path build(Path directory, String source) throws IOException {
+  /**
+   * Compiles the source of the class {@code shop.Half} into a jar in a directory.
+   *
+   * @param replaced the hashes of the jars that it may replace
+   */
+  static Path build(Path directory, String source, String... replaced) throws IOException {
     Path sources = Files.createDirectories(directory.resolve("shop"));
     Path file = Files.writeString(sources.resolve("Half.java"), source);
     List<String> arguments = List.of("-cp", System.getProperty("java.class.path"), file.toString());
@@ -38,6 +43,9 @@ final class FunctionJar {
       out.closeEntry();
       out.putNextEntry(new JarEntry("META-INF/services/dev.dedalus.function.ProgramFunction"));
       out.write("shop.Half\n".getBytes(StandardCharsets.UTF_8));
+      out.closeEntry();
+      out.putNextEntry(new JarEntry(JarHashes.REPLACES));
+      out.write(String.join("\n", replaced).getBytes(StandardCharsets.UTF_8));
       out.closeEntry();
     }
     return jar;

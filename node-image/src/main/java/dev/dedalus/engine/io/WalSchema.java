@@ -10,6 +10,7 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.placement.ShardRange;
+import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.WireRelations;
@@ -82,8 +83,14 @@ public record WalSchema(List<LoggedRelation> relations, SegmentHeader owner, Lis
             instances,
             stated,
             ShardScheme.of(placement),
-            placement.shardsOf(node));
+            placement.shardsOf(node),
+            ExternalInputs.of(placement.program()));
     return new WalSchema(relations, header, init);
+  }
+
+  /** Returns the schema for a process that copies rows, whose own external inputs do not matter. */
+  public WalSchema withInputs(ExternalInputs others) {
+    return new WalSchema(relations, owner.withInputs(others), init);
   }
 
   /** Returns the relations of the rules, which come before those of a logged gate. */
