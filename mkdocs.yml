@@ -93,6 +93,7 @@ nav:
       - Security: operate/security.md
       - TLS: operate/tls.md
       - Authentication: operate/authentication.md
+      - Keys in Secrets: operate/secrets.md
       - Upgrades: operate/upgrades.md
       - Monitoring: operate/monitoring.md
       - GitOps: operate/gitops.md

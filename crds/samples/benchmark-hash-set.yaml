@@ -4,6 +4,7 @@ kind: DedalusProtocol
 metadata: {name: benchmark-hash-set}
 spec:
   program: {library: benchmark/hash-set}
+  # The default signing key is public. For your own, add key: {secretKeyRef: {name: keys, key: signing}}.
   parameters: {nodes: 3}
   workload: {transport: Binary, requests: [{name: put, share: 1.0, payloadBytes: 16}]}
   goals: {maxPods: 9}

@@ -253,6 +253,11 @@ spec:
                     routers:
                       description: The number of routers with which the plan starts.
                       type: integer
+                    secrets:
+                      description: "The Secrets that the nodes mount for the program's parameters, each as `SECRET/KEY`. The field is absent if there are none."
+                      items:
+                        type: string
+                      type: array
                     sharding:
                       description: How the plan divides keys into shards. The field is absent if the plan has one shard.
                       properties:

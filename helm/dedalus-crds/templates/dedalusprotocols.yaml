@@ -761,7 +761,7 @@ spec:
                 parameters:
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
-                  description: "The values of the program's parameters, by name. An omitted parameter takes the default that the program declares. A parameter without a default must be set here."
+                  description: "The values of the program's parameters, by name. An omitted parameter takes the default that the program declares. A parameter without a default must be set here. For a cryptographic key, write `{secretKeyRef: {name: SECRET, key: KEY}}` in place of the value."
                   type: object
                 paused:
                   default: false

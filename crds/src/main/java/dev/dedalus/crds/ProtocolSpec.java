@@ -44,7 +44,8 @@ public record ProtocolSpec(
     @JsonPropertyDescription(
             "The values of the program's parameters, by name. An omitted parameter takes the"
                 + " default that the program declares. A parameter without a default must be set"
-                + " here.")
+                + " here. For a cryptographic key, write `{secretKeyRef: {name: SECRET, key: KEY}}`"
+                + " in place of the value.")
         Map<String, JsonNode> parameters,
     @JsonPropertyDescription(
             "The expected mix and size of client requests. The planner uses the workload to"

@@ -148,6 +148,9 @@ public final class ManifestInputs {
     program
         .flatMap(checked -> ShardingClaim.warning(manifest, checked))
         .ifPresent(problem -> findings.add(ManifestFindings.of(source, problem).asWarning()));
+    program.stream()
+        .flatMap(checked -> ExposedKeys.warnings(manifest, checked).stream())
+        .forEach(problem -> findings.add(ManifestFindings.of(source, problem).asWarning()));
     if (program.isEmpty() || findings.stream().anyMatch(one -> one.error() && !one.isRefusal())) {
       return Optional.empty();
     }

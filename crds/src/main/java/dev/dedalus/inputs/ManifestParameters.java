@@ -84,9 +84,11 @@ final class ManifestParameters {
 
   private void read(String name, JsonNode json, Type type) {
     try {
-      values.put(name, TypedValues.read(json, type));
+      values.put(name, ParameterValues.read(json, type));
     } catch (IllegalArgumentException e) {
-      String message = "the parameter \"" + name + "\" is not of type " + type;
+      String problem =
+          ParameterValues.isReference(json) ? "has an invalid reference" : "is not of type " + type;
+      String message = "the parameter \"" + name + "\" " + problem;
       wrong(name, message, e.getMessage() + quoting(name, json, type));
     }
   }

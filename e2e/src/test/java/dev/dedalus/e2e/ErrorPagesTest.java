@@ -99,7 +99,7 @@ class ErrorPagesTest {
   void theExampleHasTheCodeAndTheMendedOneNothing(String code, @TempDir Path folder)
       throws Exception {
     MarkdownPage page = page(code);
-    boolean manifest = code.startsWith("DED-08");
+    boolean manifest = !page.blocks("yaml").isEmpty();
     List<MarkdownPage.Block> blocks = page.blocks(manifest ? "yaml" : "ded");
     assertEquals(2, blocks.size());
     assertEquals(page.blocks(), blocks);

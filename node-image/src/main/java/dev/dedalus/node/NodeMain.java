@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.admin.plan.SecretFiles;
 import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.cutover.ControlServer;
 import dev.dedalus.cutover.NetworkWarmUp;
@@ -57,7 +58,7 @@ public final class NodeMain {
     }
     Plan plan;
     try {
-      plan = PlanFile.read(options.plan());
+      plan = SecretFiles.load(PlanFile.read(options.plan()), System.getenv());
     } catch (IOException e) {
       log.error(Causes.describe(e));
       return ExitStatus.WRONG_INPUT;

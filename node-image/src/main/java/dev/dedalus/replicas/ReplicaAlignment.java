@@ -2,6 +2,7 @@ package dev.dedalus.replicas;
 
 import dev.dedalus.admin.backup.BackupWriter;
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.admin.plan.SecretFiles;
 import dev.dedalus.admin.transfer.ReplicaPositions;
 import dev.dedalus.node.EmbeddedNodes;
 import dev.dedalus.plan.Conversion;
@@ -49,9 +50,9 @@ public record ReplicaAlignment(Plan recorded, List<ReplicatedLog> logs, Duration
   public Path run(StoredState state, Path scratch) throws IOException {
     Path wals = scratch.resolve("nodes");
     Path result = scratch.resolve("aligned.backup");
-    new OfflineRestore(state, recorded.placement(), recorded.nodesHash(), Conversion.NONE)
-        .write(wals);
-    try (EmbeddedNodes nodes = EmbeddedNodes.start(recorded, wals)) {
+    Plan loaded = SecretFiles.load(recorded, System.getenv());
+    new OfflineRestore(state, loaded.placement(), loaded.nodesHash(), Conversion.NONE).write(wals);
+    try (EmbeddedNodes nodes = EmbeddedNodes.start(loaded, wals)) {
       long from = System.nanoTime();
       for (long pause = FIRST_PAUSE_NANOS; ; pause = Math.min(pause * 3 / 2, PAUSE_NANOS_MAX)) {
         LockSupport.parkNanos(pause);

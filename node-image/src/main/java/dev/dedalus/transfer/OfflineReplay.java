@@ -1,5 +1,6 @@
 package dev.dedalus.transfer;
 
+import dev.dedalus.admin.plan.SecretFiles;
 import dev.dedalus.engine.BatchReplay;
 import dev.dedalus.engine.io.StoredGateRows;
 import dev.dedalus.evaluate.gate.KeyedDownstream;
@@ -80,9 +81,11 @@ final class OfflineReplay {
               plan.placement(), gate, node.partition(), stored.rows(), stored, feedback);
       outbox.forEach(end::received);
       if (end.mustReplay()) {
-        wal.log().requireInputs(ExternalInputs.of(plan.program()));
+        Plan loaded = SecretFiles.load(plan, System.getenv());
+        wal.log().requireInputs(ExternalInputs.of(loaded.program()));
         var _ =
-            BatchReplay.run(plan.placement(), node, wal.schema(), wal.log()::replay, end, changes);
+            BatchReplay.run(
+                loaded.placement(), node, wal.schema(), wal.log()::replay, end, changes);
         wal.log().write(changes, wal.log().lifeMillis());
       }
       end.acknowledge();

@@ -138,6 +138,14 @@ public final class FunctionRegistry {
     return hashes;
   }
 
+  /** Whether a name means a built-in function whose first argument is a cryptographic key. */
+  public boolean takesKey(String name) {
+    return switch (find(name).orElse(null)) {
+      case Sign _, Verify _, Sealing _ -> true;
+      case null, default -> false;
+    };
+  }
+
   /** Whether a function can have no value for arguments of the right types. */
   public boolean isPartial(String name) {
     return switch (find(name).orElse(null)) {

@@ -9,6 +9,7 @@ import dev.dedalus.placement.Computation;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.SecretParameter;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -25,22 +26,31 @@ import java.util.stream.Stream;
  * <p>Only entries that both sides have are compared. Data and peers of release 6 have none.
  *
  * @param functions the {@link JarHashes} of each custom function
+ * @param secrets the fingerprint of each loaded {@link SecretParameter}, by its path
  */
-public record ExternalInputs(SortedMap<String, List<String>> functions) {
-  public static final ExternalInputs NONE = new ExternalInputs(new TreeMap<>());
+public record ExternalInputs(
+    SortedMap<String, List<String>> functions, SortedMap<String, String> secrets) {
+  public static final ExternalInputs NONE = new ExternalInputs(new TreeMap<>(), new TreeMap<>());
 
   private static final String FUNCTIONS = "functions";
+  private static final String SECRETS = "secrets";
 
   public ExternalInputs {
     functions = Collections.unmodifiableSortedMap(new TreeMap<>(functions));
+    secrets = Collections.unmodifiableSortedMap(new TreeMap<>(secrets));
   }
 
   /** Returns the inputs with which this process runs the rules of a program. */
   public static ExternalInputs of(CheckedProgram program) {
-    return new ExternalInputs(FunctionRegistry.INSTALLED.jarHashes(program.functions().keySet()));
+    SortedMap<String, String> secrets = new TreeMap<>();
+    for (SecretParameter secret : SecretParameter.of(program).values()) {
+      secret.loaded().ifPresent(loaded -> secrets.put(secret.path(), loaded.fingerprint()));
+    }
+    return new ExternalInputs(
+        FunctionRegistry.INSTALLED.jarHashes(program.functions().keySet()), secrets);
   }
 
-  /** Returns the inputs of a router, which computes only partition keys. */
+  /** Returns the inputs of a router, which computes only partition keys. No key has a secret. */
   public static ExternalInputs ofRouter(Placement placement) {
     List<String> called =
         placement.parts().stream()
@@ -51,7 +61,7 @@ public record ExternalInputs(SortedMap<String, List<String>> functions) {
             .flatMap(key -> key.terms().stream())
             .flatMap(ExternalInputs::calls)
             .toList();
-    return new ExternalInputs(FunctionRegistry.INSTALLED.jarHashes(called));
+    return new ExternalInputs(FunctionRegistry.INSTALLED.jarHashes(called), NONE.secrets);
   }
 
   private static Stream<String> calls(Computation term) {
@@ -68,7 +78,9 @@ public record ExternalInputs(SortedMap<String, List<String>> functions) {
   public ExternalInputs orElse(ExternalInputs recorded) {
     SortedMap<String, List<String>> allFunctions = new TreeMap<>(recorded.functions);
     allFunctions.putAll(functions);
-    return new ExternalInputs(allFunctions);
+    SortedMap<String, String> allSecrets = new TreeMap<>(recorded.secrets);
+    allSecrets.putAll(secrets);
+    return new ExternalInputs(allFunctions, allSecrets);
   }
 
   /**
@@ -77,6 +89,22 @@ public record ExternalInputs(SortedMap<String, List<String>> functions) {
    * @param holder a clause that ends in "with", such as {@code replica-1-0 runs with}
    */
   public Optional<String> mismatch(ExternalInputs other, String holder) {
+    return functionMismatch(other, holder).or(() -> secretMismatch(other, holder));
+  }
+
+  /** The text omits the fingerprints, because it reaches logs and statuses. */
+  private Optional<String> secretMismatch(ExternalInputs other, String holder) {
+    return secrets.entrySet().stream()
+        .filter(
+            own -> !own.getValue().equals(other.secrets.getOrDefault(own.getKey(), own.getValue())))
+        .findFirst()
+        .map(own ->
+            ("%s another value of the Secret key %s. Restore that value. To change it, refer to"
+                    + " another Secret or key (docs/operate/secrets.md#change-a-key)")
+                .formatted(holder, own.getKey()));
+  }
+
+  private Optional<String> functionMismatch(ExternalInputs other, String holder) {
     for (Map.Entry<String, List<String>> function : functions.entrySet()) {
       List<String> own = function.getValue();
       List<String> others = other.functions.getOrDefault(function.getKey(), own);
@@ -98,6 +126,7 @@ public record ExternalInputs(SortedMap<String, List<String>> functions) {
   public ObjectNode toJson() {
     ObjectNode json = Json.MAPPER.createObjectNode();
     json.set(FUNCTIONS, Json.MAPPER.valueToTree(functions));
+    json.set(SECRETS, Json.MAPPER.valueToTree(secrets));
     return json;
   }
 
@@ -110,6 +139,8 @@ public record ExternalInputs(SortedMap<String, List<String>> functions) {
         functions.put(function.getKey(), hashes);
       }
     }
-    return new ExternalInputs(functions);
+    SortedMap<String, String> secrets = new TreeMap<>();
+    json.path(SECRETS).forEachEntry((path, fingerprint) -> secrets.put(path, fingerprint.asText()));
+    return new ExternalInputs(functions, secrets);
   }
 }

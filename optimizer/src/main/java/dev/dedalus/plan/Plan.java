@@ -57,6 +57,28 @@ public record Plan(
         hash, programText, goals, workload, steps, others, placement, routers, predicted);
   }
 
+  /**
+   * Returns this plan for the same program with the values of its secret parameters. The result has
+   * the same hash and JSON.
+   */
+  public Plan withSecrets(CheckedProgram loaded) {
+    List<Step> plain = steps.stream().map(AppliedStep::step).toList();
+    if (Replay.ofStored(loaded, plain) instanceof Replay.Followed(Replay replay)
+        && PlanHash.of(programText, steps, replay.placement(), routers).equals(hash)) {
+      return new Plan(
+          hash,
+          programText,
+          goals,
+          workload,
+          steps,
+          refusals,
+          replay.placement(),
+          routers,
+          predicted);
+    }
+    throw new IllegalStateException("plan " + hash + " depends on the value of a secret");
+  }
+
   /** Describes the candidates that the planner has dropped because of its own errors. */
   public List<String> internalErrors() {
     return refusals.stream()

@@ -10,9 +10,13 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.CourierVersion;
+import dev.dedalus.semantics.SecretParameter;
 import dev.dedalus.syntax.Printer;
+import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** What a plan runs, as JSON trees: what the hash covers and a reader compares. */
 final class PlanTree {
@@ -31,9 +35,13 @@ final class PlanTree {
 
   private PlanTree() {}
 
+  /** A secret parameter has only its reference, also in a process that has loaded its value. */
   static ObjectNode parameters(CheckedProgram program) {
+    SortedMap<String, Value> values = new TreeMap<>(program.parameters());
+    SecretParameter.of(program)
+        .forEach((name, secret) -> values.put(name, secret.withoutValue().encode()));
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    program.parameters().forEach((name, value) -> json.set(name, ValueJson.write(value)));
+    values.forEach((name, value) -> json.set(name, ValueJson.write(value)));
     return json;
   }
 

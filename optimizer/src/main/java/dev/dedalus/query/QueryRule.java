@@ -9,7 +9,9 @@ import dev.dedalus.function.FunctionException;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.KeyArguments;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.SecretParameter;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
@@ -70,6 +72,7 @@ final class QueryRule {
     ParsedProgram source = programOf(program.source(), tables, _ -> Optional.empty());
     CheckResult checked = Checker.checkForErrors(source, program.parameters());
     requireValid(checked.diagnostics());
+    requireNoSecret(checked.program().orElseThrow());
     checkAggregates(programOf(program.source(), tables, table -> table.key(program)));
     Placement placement = Placement.asWritten(withFailures(checked.program().orElseThrow()));
     PhysicalNode node = placement.nodes().getFirst();
@@ -84,6 +87,19 @@ final class QueryRule {
                 .map(Relation.Column::type)
                 .toList());
     this.function = StepFunction.of(placement, node, StepSettings.STANDARD);
+  }
+
+  /** A query would compute with the stand-in, and so give wrong results. */
+  private static void requireNoSecret(CheckedProgram query) throws QueryException {
+    for (Term key : KeyArguments.of(query)) {
+      if (key instanceof Term.Named named
+          && SecretParameter.of(query).values().stream()
+              .anyMatch(secret -> secret.value().equals(named.value()))) {
+        throw new QueryException(
+            "a query cannot use `%s`, which comes from a Secret; send a request to the protocol instead"
+                .formatted(named.name()));
+      }
+    }
   }
 
   private CheckedProgram withFailures(CheckedProgram program) throws QueryException {

@@ -27,6 +27,7 @@ public enum DiagnosticCode {
   OUT_OF_RANGE("DED-0202", Severity.ERROR, "value out of range"),
   NOT_CONSTANT("DED-0203", Severity.ERROR, "expression is not constant"),
   SURVIVES("DED-0204", Severity.ERROR, "fault tolerance exceeds the number of instances"),
+  SECRET_USE("DED-0205", Severity.ERROR, "secret parameter is not used as a key"),
 
   TYPE_MISMATCH("DED-0301", Severity.ERROR, "type mismatch"),
   UNKNOWN_COLUMN_TYPE("DED-0302", Severity.ERROR, "cannot infer column type"),

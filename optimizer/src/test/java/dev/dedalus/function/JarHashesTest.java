@@ -61,7 +61,8 @@ class JarHashesTest {
 
   @Test
   void onlyCustomFunctionsHaveHashes() throws IOException {
-    Path jar = FunctionJar.make(folder, new TreeMap<>(Map.of("A", "none return Optional.empty();")));
+    Path jar =
+        FunctionJar.make(folder, new TreeMap<>(Map.of("A", "none return Optional.empty();")));
     try (URLClassLoader loader = FunctionJar.loader(jar)) {
       assertEquals(
           Map.of("none", JarHashes.of(jar)),

@@ -2,6 +2,7 @@ package dev.dedalus.cli.bench;
 
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.health.Readiness;
+import dev.dedalus.admin.plan.SecretFiles;
 import dev.dedalus.cli.local.QuotaTarget;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.node.NodeProcess;
@@ -62,7 +63,7 @@ public final class InProcessCluster implements AutoCloseable {
   public static InProcessCluster start(Plan plan, Path data) throws IOException {
     InProcessCluster protocol = new InProcessCluster();
     try {
-      protocol.open(plan, data);
+      protocol.open(SecretFiles.load(plan, System.getenv()), data);
       return protocol;
     } catch (IOException | RuntimeException e) {
       protocol.close();

@@ -1,5 +1,8 @@
 package dev.dedalus.cli.dev;
 
+import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.admin.plan.SecretFiles;
+import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.crds.BudgetSettings;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.evaluate.RequestBudget;
@@ -35,9 +38,18 @@ record ProgramVersion(
     RequestBudget budget,
     CorsPolicy origins,
     List<String> discard) {
-  /** Prepares a file that has no errors. */
-  static ProgramVersion of(ReadResult read) {
-    CheckedProgram written = read.inputs().orElseThrow().program();
+  /**
+   * Prepares a file that has no errors.
+   *
+   * @throws CommandException if the value of a secret parameter is missing or invalid
+   */
+  static ProgramVersion of(ReadResult read) throws CommandException {
+    CheckedProgram written;
+    try {
+      written = SecretFiles.load(read.inputs().orElseThrow().program(), System.getenv());
+    } catch (IOException unavailable) {
+      throw CommandException.input(Causes.describe(unavailable));
+    }
     CheckedProgram program =
         written.service().isPresent() ? written.logged().withSingleInstances() : written.logged();
     Placement placement = Placement.asWritten(program);

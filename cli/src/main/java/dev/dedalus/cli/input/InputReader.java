@@ -4,9 +4,9 @@ import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.inputs.FolderFiles;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ManifestInputs;
+import dev.dedalus.inputs.ParameterValues;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.inputs.ShardingClaim;
-import dev.dedalus.inputs.TypedValues;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Workload;
@@ -100,7 +100,7 @@ public final class InputReader {
             "the program has no parameter " + entry.getKey() + "; it has: " + known);
       }
       try {
-        values.put(entry.getKey(), TypedValues.parse(entry.getValue(), type));
+        values.put(entry.getKey(), ParameterValues.parse(entry.getValue(), type));
       } catch (IllegalArgumentException e) {
         throw CommandException.usage("-p " + entry.getKey() + ": " + e.getMessage());
       }

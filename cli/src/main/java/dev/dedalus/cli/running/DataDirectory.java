@@ -1,6 +1,7 @@
 package dev.dedalus.cli.running;
 
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.admin.plan.SecretFiles;
 import dev.dedalus.admin.transfer.DueRowsException;
 import dev.dedalus.cli.local.LocalLineage;
 import dev.dedalus.cli.local.StartRecords;
@@ -8,6 +9,7 @@ import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cutover.Fence;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.ChangedDeadlines;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.DurableSchema;
@@ -257,9 +259,10 @@ public final class DataDirectory {
     Path before = nodes();
     try (Disk disk = DirectoryDisk.take(folder);
         AlignedCopy aligned = alignedCopy(terminal)) {
+      Placement placement = SecretFiles.load(to, System.getenv()).placement();
       Generation next = next(to);
       new OfflineRestore(
-              aligned.of(from, before, to.program()), to.placement(), to.nodesHash(), conversion)
+              aligned.of(from, before, to.program()), placement, to.nodesHash(), conversion)
           .write(next.nodes());
       write(next.planText(), disk);
     }
@@ -337,9 +340,10 @@ public final class DataDirectory {
         Disk disk = DirectoryDisk.take(folder)) {
       requireEmpty(disk);
       Conversion conversion = backup.archive().conversionTo(plan.program(), discard);
+      Placement placement = SecretFiles.load(plan, System.getenv()).placement();
       try (AlignedCopy aligned = alignedCopy(terminal)) {
         new OfflineRestore(
-                aligned.of(backup, plan.program()), plan.placement(), plan.nodesHash(), conversion)
+                aligned.of(backup, plan.program()), placement, plan.nodesHash(), conversion)
             .write(nodes());
       } catch (IOException e) {
         new TemporaryDirectory(nodes()).close();

@@ -3,9 +3,9 @@ package dev.dedalus.cli.running;
 import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ManifestInputs;
+import dev.dedalus.inputs.ParameterValues;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
-import dev.dedalus.inputs.TypedValues;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.ProgramText;
@@ -109,13 +109,13 @@ public final class PostponedUpgrade {
   /** Ignores the parameters that the file omits, because a revision may change their defaults. */
   private boolean hasStoredSettings() {
     if (reading.manifest().isEmpty()) {
-      return data.hasTargets(Goals.NONE) && areStored(parameters, TypedValues::parse);
+      return data.hasTargets(Goals.NONE) && areStored(parameters, ParameterValues::parse);
     }
     Manifest manifest = reading.manifest().get();
     return ManifestInputs.withProgram(manifest, stored.program())
             .filter(inputs -> data.hasTargets(inputs.goals()))
             .isPresent()
-        && areStored(manifest.protocol().spec().parameters(), TypedValues::read);
+        && areStored(manifest.protocol().spec().parameters(), ParameterValues::read);
   }
 
   private <T> boolean areStored(Map<String, T> given, BiFunction<T, Type, Value> reader) {

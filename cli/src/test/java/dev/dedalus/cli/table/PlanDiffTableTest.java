@@ -53,6 +53,7 @@ class PlanDiffTableTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

@@ -12,7 +12,8 @@ public enum ManifestCode {
   NEEDS_CLUSTER("DED-0808", "reference requires a cluster"),
   PARAMETER("DED-0810", "invalid parameter"),
   UNKNOWN_NAME("DED-0811", "unknown request or component"),
-  UNPROVED_SHARDING("DED-0812", "sharding is not proved");
+  UNPROVED_SHARDING("DED-0812", "sharding is not proved"),
+  EXPOSED_KEY("DED-0813", "cryptographic key is not in a Secret");
 
   private final String code;
   private final String title;

@@ -174,7 +174,12 @@ public record PlanSpec(
                   + " part or `router`. It determines the default CPU requests. The field is absent"
                   + " unless the autoscaler asked for the plan.")
           @JsonInclude(JsonInclude.Include.NON_NULL)
-          @Nullable Map<String, Double> targetCores) {
+          @Nullable Map<String, Double> targetCores,
+      @JsonPropertyDescription(
+              "The Secrets that the nodes mount for the program's parameters, each as `SECRET/KEY`."
+                  + " The field is absent if there are none.")
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Nullable List<String> secrets) {
     /** The value of {@link #podDefaults} in new plans. */
     public static final int POD_DEFAULTS_LATEST = 2;
 
@@ -254,7 +259,8 @@ public record PlanSpec(
             keepsPartNames,
             replication,
             podDefaults,
-            targetCores);
+            targetCores,
+            secrets);
       }
     }
   }

@@ -129,17 +129,19 @@ public record BackupJobs(Blueprint blueprint, String image) {
             .withMountPath("/tmp")
             .endVolumeMount()
             .build();
-    return new PodTemplateSpecBuilder(pod)
-        .editSpec()
-        .addToInitContainers(download, align)
-        .addNewVolume()
-        .withName("plan")
-        .withNewConfigMap()
-        .withName(blueprint.planName())
-        .endConfigMap()
-        .endVolume()
-        .endSpec()
-        .build();
+    PodTemplateSpec aligning =
+        new PodTemplateSpecBuilder(pod)
+            .editSpec()
+            .addToInitContainers(download, align)
+            .addNewVolume()
+            .withName("plan")
+            .withNewConfigMap()
+            .withName(blueprint.planName())
+            .endConfigMap()
+            .endVolume()
+            .endSpec()
+            .build();
+    return SecretMounts.add(blueprint, aligning, spec -> spec.getInitContainers().getLast());
   }
 
   /**

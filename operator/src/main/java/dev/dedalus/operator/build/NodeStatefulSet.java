@@ -36,7 +36,9 @@ public final class NodeStatefulSet {
             settings(blueprint.spec(), part.component()),
             PodAffinities.ofNode(blueprint, part, instance),
             Resources.ofNode(blueprint, part));
-    PodTemplateSpec template = pod.template(program, List.of());
+    PodTemplateSpec template =
+        SecretMounts.add(
+            blueprint, pod.template(program, List.of()), spec -> spec.getContainers().getFirst());
     if (part.ready() != null) {
       template = catchingUp(template, part.ready());
     }

@@ -18,6 +18,7 @@ import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanHash;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.semantics.SecretParameter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,6 +53,11 @@ public final class PlanContents {
     PlanContents contents = new PlanContents(plan, text);
     JsonNode predicted = contents.json.get("predicted");
     List<PlannedPart> parts = contents.parts();
+    List<String> secrets =
+        SecretParameter.of(plan.program()).values().stream()
+            .map(SecretParameter::path)
+            .distinct()
+            .toList();
     return new PlanContent(
         plan.hash(),
         plan.nodesHash(),
@@ -78,7 +84,8 @@ public final class PlanContents {
         null,
         RecordedState.replication(plan.placement()),
         PlanContent.POD_DEFAULTS_LATEST,
-        null);
+        null,
+        secrets.isEmpty() ? null : secrets);
   }
 
   private List<PlannedPart> parts() {

@@ -1,8 +1,9 @@
 package dev.dedalus.operator.validate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.dedalus.encoding.JsonValues;
+import dev.dedalus.crds.manifest.ManifestCode;
 import dev.dedalus.inputs.Inputs;
+import dev.dedalus.inputs.ParameterValues;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.inputs.ShardingClaim;
 import dev.dedalus.placement.Placement;
@@ -48,7 +49,9 @@ public record ProgramSummary(
   static ProgramSummary of(Inputs inputs, ReadResult reading) {
     CheckedProgram program = inputs.program();
     Map<String, JsonNode> parameters = new TreeMap<>();
-    program.parameters().forEach((name, value) -> parameters.put(name, JsonValues.write(value)));
+    program
+        .parameters()
+        .forEach((name, value) -> parameters.put(name, ParameterValues.write(value)));
     Map<String, Double> workload = new TreeMap<>();
     inputs.workload().requests().forEach(request -> workload.put(request.name(), request.share()));
     boolean sharded = program.sharding().isDeclared();
@@ -64,7 +67,11 @@ public record ProgramSummary(
             ? Optional.of(DurableSchema.of(Placement.asWritten(program).withShards(2)))
             : Optional.empty(),
         message(reading, Finding::error),
-        message(reading, finding -> !finding.error() && !reading.isLibraryProgram()));
+        message(reading, finding -> !finding.error() && isAboutOwnText(finding, reading)));
+  }
+
+  private static boolean isAboutOwnText(Finding finding, ReadResult reading) {
+    return !reading.isLibraryProgram() || finding.code().equals(ManifestCode.EXPOSED_KEY.code());
   }
 
   private static Optional<String> message(ReadResult reading, Predicate<Finding> isShown) {

@@ -2,6 +2,7 @@ package dev.dedalus.semantics.check;
 
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.KeyArguments;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.Request;
@@ -369,6 +370,10 @@ public final class Checker {
     CheckedProgram checked =
         new ProgramAssembler(program, inference, rows)
             .assemble(source, parameters, requests, components);
+    report.addAll(KeyArguments.misuses(checked, constants.secrets()));
+    if (report.hasErrors()) {
+      return failed(report);
+    }
     List<ScriptedTest> tests = new ArrayList<>();
     TestChecks.check(checked, constants, report, tests);
     if (report.hasErrors()) {

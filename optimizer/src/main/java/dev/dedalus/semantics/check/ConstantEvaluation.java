@@ -6,6 +6,7 @@ import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.function.ProgramFunction;
 import dev.dedalus.function.Unpack;
 import dev.dedalus.function.ValueTypes;
+import dev.dedalus.semantics.KeyArguments;
 import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Suggestion;
@@ -32,6 +33,7 @@ final class ConstantEvaluation {
 
   private final SortedMap<String, Value> values = new TreeMap<>();
   private final Set<String> broken = new HashSet<>();
+  private final Set<String> secrets = new HashSet<>();
   private final FunctionRegistry registry;
   private final DiagnosticCollector report;
 
@@ -43,6 +45,22 @@ final class ConstantEvaluation {
   /** Names a value; absent: one that has been reported. */
   void define(String name, Optional<Value> value) {
     value.ifPresentOrElse(found -> values.put(name, found), () -> broken.add(name));
+  }
+
+  /** Names the value of a secret parameter, which no constant expression may use. */
+  void defineSecret(String name, Value value) {
+    values.put(name, value);
+    secrets.add(name);
+  }
+
+  /** The names of the secret parameters, and of the constants that repeat them. */
+  Set<String> secrets() {
+    return Set.copyOf(secrets);
+  }
+
+  /** Lets expressions use secrets from now on. Tests may, because they only see stand-ins. */
+  void allowSecrets() {
+    secrets.clear();
   }
 
   /** Whether a name is that of a parameter or constant. */
@@ -78,6 +96,10 @@ final class ConstantEvaluation {
   }
 
   private Optional<Value> named(Term.Variable variable) {
+    if (secrets.contains(variable.name())) {
+      report.addAll(List.of(KeyArguments.misuse(variable.name(), variable.span())));
+      return Optional.empty();
+    }
     if (!isDefined(variable.name()) && !report.isFull()) {
       report.add(
           DiagnosticCode.UNKNOWN_PARAMETER,

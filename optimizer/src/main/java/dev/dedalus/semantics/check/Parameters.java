@@ -1,11 +1,13 @@
 package dev.dedalus.semantics.check;
 
+import dev.dedalus.semantics.SecretParameter;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Suggestion;
+import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.IntValue;
@@ -42,9 +44,7 @@ final class Parameters {
   SortedMap<String, Value> bind() {
     for (Declaration.Parameter parameter : program.parameters()) {
       if (claimName(parameter.name(), "parameter", parameter.span())) {
-        Optional<Value> value = value(parameter);
-        constants.define(parameter.name(), value);
-        value.ifPresent(found -> bound.put(parameter.name(), found));
+        bind(parameter);
       }
     }
     new TreeMap<>(given)
@@ -52,10 +52,34 @@ final class Parameters {
     for (Declaration declaration : program.declarations()) {
       if (declaration instanceof Declaration.Const constant
           && claimName(constant.name(), "constant", constant.span())) {
-        constants.define(constant.name(), constants.evaluate(constant.expression()));
+        define(constant);
       }
     }
     return bound;
+  }
+
+  private void bind(Declaration.Parameter parameter) {
+    Optional<SecretParameter> secret =
+        Optional.ofNullable(given.get(parameter.name())).flatMap(SecretParameter::decode);
+    if (secret.isPresent()
+        && types.resolve(parameter.type()).equals(Optional.of(Type.Basic.BYTES))) {
+      constants.defineSecret(parameter.name(), secret.get().value());
+      bound.put(parameter.name(), secret.get().encode());
+    } else {
+      Optional<Value> value = value(parameter);
+      constants.define(parameter.name(), value);
+      value.ifPresent(found -> bound.put(parameter.name(), found));
+    }
+  }
+
+  /** A constant may repeat a secret, because that is how an included file gets a parameter. */
+  private void define(Declaration.Const constant) {
+    if (constant.expression() instanceof Term.Variable(String name, _)
+        && constants.secrets().contains(name)) {
+      constants.defineSecret(constant.name(), constants.find(name).orElseThrow());
+    } else {
+      constants.define(constant.name(), constants.evaluate(constant.expression()));
+    }
   }
 
   private boolean claimName(String name, String noun, Span span) {

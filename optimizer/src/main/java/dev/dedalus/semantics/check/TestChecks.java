@@ -36,6 +36,7 @@ final class TestChecks {
       ConstantEvaluation constants,
       DiagnosticCollector report,
       List<ScriptedTest> tests) {
+    constants.allowSecrets();
     Map<String, Declaration.Test> names = new HashMap<>();
     for (Declaration declaration : program.source().declarations()) {
       if (declaration instanceof Declaration.Test written) {
