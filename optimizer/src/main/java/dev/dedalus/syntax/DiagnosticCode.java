@@ -28,6 +28,7 @@ public enum DiagnosticCode {
   NOT_CONSTANT("DED-0203", Severity.ERROR, "expression is not constant"),
   SURVIVES("DED-0204", Severity.ERROR, "fault tolerance exceeds the number of instances"),
   CONSTANT_OVERFLOW("DED-0205", Severity.REFUSAL, "constant overflows"),
+  SECRET_USE("DED-0206", Severity.ERROR, "secret parameter is not used as a key"),
 
   TYPE_MISMATCH("DED-0301", Severity.ERROR, "type mismatch"),
   UNKNOWN_COLUMN_TYPE("DED-0302", Severity.ERROR, "cannot infer column type"),
