@@ -1,13 +1,13 @@
 package dev.dedalus.health;
 
-import static dev.dedalus.health.Metric.Scope.ALL;
-import static dev.dedalus.health.Metric.Scope.NODE;
-import static dev.dedalus.health.Metric.Scope.ROUTER;
-import static dev.dedalus.health.Metric.Scope.SHARDED_NODE;
-import static dev.dedalus.health.Metric.Scope.SHARDED_ROUTER;
-import static dev.dedalus.health.Metric.Type.COUNTER;
-import static dev.dedalus.health.Metric.Type.GAUGE;
-import static dev.dedalus.health.Metric.Type.HISTOGRAM;
+import static dev.dedalus.health.MetricScope.ALL;
+import static dev.dedalus.health.MetricScope.NODE;
+import static dev.dedalus.health.MetricScope.ROUTER;
+import static dev.dedalus.health.MetricScope.SHARDED_NODE;
+import static dev.dedalus.health.MetricScope.SHARDED_ROUTER;
+import static dev.dedalus.health.MetricType.COUNTER;
+import static dev.dedalus.health.MetricType.GAUGE;
+import static dev.dedalus.health.MetricType.HISTOGRAM;
 
 /** The metrics of nodes and routers. docs/reference/metrics.md is generated from this list. */
 public enum Metric implements Registrable {
@@ -452,24 +452,8 @@ public enum Metric implements Registrable {
   PROCESS_RESIDENT_BYTES(
       ALL, GAUGE, "process.resident.memory.bytes", "Resident memory of the process");
 
-  /** The processes that export a metric. */
-  enum Scope {
-    ALL,
-    NODE,
-    SHARDED_NODE,
-    ROUTER,
-    SHARDED_ROUTER
-  }
-
-  /** The Prometheus type of a metric. */
-  public enum Type {
-    COUNTER,
-    GAUGE,
-    HISTOGRAM
-  }
-
-  final Scope scope;
-  final Type type;
+  final MetricScope scope;
+  final MetricType type;
 
   /** The name of the metric's only label, or empty. */
   final String label;
@@ -477,11 +461,11 @@ public enum Metric implements Registrable {
   final String description;
   private final String id;
 
-  Metric(Scope scope, Type type, String id, String description) {
+  Metric(MetricScope scope, MetricType type, String id, String description) {
     this(scope, type, id, "", description);
   }
 
-  Metric(Scope scope, Type type, String id, String label, String description) {
+  Metric(MetricScope scope, MetricType type, String id, String label, String description) {
     this.scope = scope;
     this.type = type;
     this.id = id;
@@ -505,7 +489,7 @@ public enum Metric implements Registrable {
   }
 
   @Override
-  public boolean isDeclaredAs(Type other, String otherLabel) {
+  public boolean isDeclaredAs(MetricType other, String otherLabel) {
     return type == other && label.equals(otherLabel);
   }
 }

@@ -1,8 +1,8 @@
 package dev.dedalus.health;
 
-import static dev.dedalus.health.Metric.Type.COUNTER;
-import static dev.dedalus.health.Metric.Type.GAUGE;
-import static dev.dedalus.health.Metric.Type.HISTOGRAM;
+import static dev.dedalus.health.MetricType.COUNTER;
+import static dev.dedalus.health.MetricType.GAUGE;
+import static dev.dedalus.health.MetricType.HISTOGRAM;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -22,10 +22,10 @@ public interface Registrable {
   String description();
 
   /** Whether the metric has this type and this label, which is empty for none. */
-  boolean isDeclaredAs(Metric.Type type, String label);
+  boolean isDeclaredAs(MetricType type, String label);
 
   /** Rejects a registration that contradicts the declaration, and with it the manual. */
-  private void requireDeclared(Metric.Type registered, String... tags) {
+  private void requireDeclared(MetricType registered, String... tags) {
     if (!isDeclaredAs(registered, tags.length == 0 ? "" : tags[0])) {
       throw new IllegalArgumentException(id() + " is declared with another type or label");
     }

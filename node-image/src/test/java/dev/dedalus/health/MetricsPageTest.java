@@ -60,7 +60,7 @@ class MetricsPageTest {
     String page = Files.readString(PAGE);
     String generated =
         INTRODUCTION
-            + Stream.of(Metric.Scope.values()).map(MetricsPageTest::section).collect(joining())
+            + Stream.of(MetricScope.values()).map(MetricsPageTest::section).collect(joining())
             + page.substring(page.indexOf(OPERATOR_HEADING));
     if (Boolean.getBoolean("accept")) {
       Files.writeString(PAGE, generated);
@@ -75,7 +75,7 @@ class MetricsPageTest {
     assertThrows(IllegalArgumentException.class, () -> Metric.SHARD_READY.gauge(registry, () -> 0));
   }
 
-  private static String section(Metric.Scope scope) {
+  private static String section(MetricScope scope) {
     String heading =
         switch (scope) {
           case ALL -> "## Nodes and routers";
