@@ -135,10 +135,14 @@ class GeneratedWorkflowsIT {
     long dropped = 0;
     for (int repairs = 0; repairs < REPAIRS_MAX; repairs++) {
       long known = dropped;
-      service.await(
-          "an end or a stall",
-          PATIENCE,
-          () -> !stalled(service).isEmpty() || isQuiet(service, known));
+      try {
+        service.await(
+            "an end or a stall",
+            PATIENCE,
+            () -> !stalled(service).isEmpty() || isQuiet(service, known));
+      } catch (AssertionError late) {
+        throw new AssertionError(late.getMessage() + "; " + balance(service, known), late);
+      }
       List<String> stalled = stalled(service);
       if (stalled.isEmpty()) {
         return dropped;
@@ -173,10 +177,14 @@ class GeneratedWorkflowsIT {
         .toList();
   }
 
+  private static String balance(Deployment service, long dropped) {
+    return "%s, %d dead, %d dropped"
+        .formatted(totals(service), service.gauge("dedalus_dead_letters"), dropped);
+  }
+
   private static void requireAllMessages(Deployment service, int acknowledged, long dropped) {
     JsonNode totals = totals(service);
-    System.out.printf(
-        "%s, %d dead, %d dropped%n", totals, service.gauge("dedalus_dead_letters"), dropped);
+    System.out.println(balance(service, dropped));
     assertEquals(0, totals.required("disordered").asLong());
     assertTrue(totals.required("started").asLong() >= acknowledged, totals::toString);
     assertEquals(0, service.failedSteps());

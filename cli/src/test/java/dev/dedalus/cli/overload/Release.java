@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.dedalus.transport.address.AddressFile;
 import dev.dedalus.cli.Main;
 import dev.dedalus.cli.Outcome;
 import dev.dedalus.cli.local.ChildMain;
@@ -70,6 +71,8 @@ record Release(Path checkout, String classPath) {
     for (ListenAddress address : ListenAddress.values()) {
       command.add(address.jvmOption(InetAddress.getLoopbackAddress()));
     }
+    // As under dedalus run, a router waits for nodes that recover a large state.
+    command.add("-D" + AddressFile.SECONDS_MAX + "=3600");
     command.addAll(List.of("-cp", classPath, ChildMain.class.getName(), mainClass));
     return command;
   }
