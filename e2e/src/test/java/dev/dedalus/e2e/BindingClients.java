@@ -38,7 +38,8 @@ final class BindingClients implements AutoCloseable {
     String go = "cd clients/go && CGO_ENABLED=0 go build -trimpath -o %s/go-client %s/client.go";
     var _ = Plugin.run(List.of("sh", "-c", go.formatted(folder, SOURCES)));
     String python = "env PYTHONPATH=%s/clients/python python3 -B %s/client.py";
-    String java = "%s/bin/java -XX:TieredStopAtLevel=1 -cp %s --source 25 %s/Client.java.txt";
+    String java = "%s/bin/java -XX:TieredStopAtLevel=1 -cp %s Client.java";
+    Files.copy(SOURCES.resolve("Client.java.txt"), folder.resolve("Client.java"));
 
     Path pod = startPod();
     Files.writeString(
@@ -49,7 +50,7 @@ final class BindingClients implements AutoCloseable {
     start(
         pod,
         "java",
-        java.formatted(System.getProperty("java.home"), System.getProperty("java.class.path"), SOURCES));
+        java.formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
   }
 
   /** Returns the directory of the pod's process in {@code /proc}, which a unique argument reveals. */
