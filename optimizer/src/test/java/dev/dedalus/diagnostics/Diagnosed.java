@@ -1,5 +1,8 @@
 package dev.dedalus.diagnostics;
 
+import dev.dedalus.semantics.SecretParameter;
+import dev.dedalus.syntax.ParsedProgram;
+import dev.dedalus.value.Value;
 import dev.dedalus.semantics.ResourceFiles;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
@@ -19,9 +22,16 @@ record Diagnosed(String file, String text, List<Diagnostic> diagnostics) {
     List<Diagnostic> found =
         parsed
             .program()
-            .map(program -> diagnostics(Checker.check(program, Map.of(), new ResourceFiles())))
+            .map(program -> diagnostics(Checker.check(program, secrets(program), new ResourceFiles())))
             .orElse(parsed.diagnostics());
     return new Diagnosed(file, text, found);
+  }
+
+  /** A parameter with the name {@code secret} refers to a Secret. */
+  private static Map<String, Value> secrets(ParsedProgram program) {
+    return program.parameters().stream().anyMatch(parameter -> parameter.name().equals("secret"))
+        ? Map.of("secret", SecretParameter.parse("keys/signing").encode())
+        : Map.of();
   }
 
   private static List<Diagnostic> diagnostics(CheckResult checked) {
