@@ -9,12 +9,17 @@ import dev.dedalus.cli.running.RunningProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.client.Binding;
+import dev.dedalus.cost.ClientCalls;
+import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.ProgramText;
 import dev.dedalus.plan.search.Planner;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 
 /** A local protocol, and the load that its clients have generated for a few seconds. */
@@ -33,7 +38,14 @@ record LocalObservation(Deployment deployment, ObservedLoad load) {
       terminal.progress("watching " + name);
       BenchTarget target = BenchTarget.observed(reach.healthPorts(), plan.placement());
       return new LocalObservation(
-          new Deployment(name, plan, profile, plan.workload().calls(), Map.of(), false),
+          new Deployment(
+              name,
+              plan,
+              profile,
+              access(running.binding(name)),
+              plannedAccess(plan),
+              Map.of(),
+              false),
           WorkloadObserver.observe(name, target, WorkloadObserver.TIME));
     } catch (IOException ended) {
       throw RunningProtocols.failure(name, ended);
@@ -60,7 +72,26 @@ record LocalObservation(Deployment deployment, ObservedLoad load) {
             inputs.profile());
     return new LocalObservation(
         new Deployment(
-            deployment.name(), plan, inputs.profile(), inputs.workload().calls(), Map.of(), false),
+            deployment.name(),
+            plan,
+            inputs.profile(),
+            deployment.access(),
+            plannedAccess(plan),
+            Map.of(),
+            false),
         load);
+  }
+
+  private static ClientCalls access(Path binding) throws IOException {
+    boolean tls = Files.exists(binding) && Binding.read(binding).uri().getScheme().equals("https");
+    return new ClientCalls(ClientTransport.HTTP, tls, false);
+  }
+
+  /** A plan for binary clients does not record its access, so this assumes the default. */
+  private static ClientCalls plannedAccess(Plan plan) {
+    ClientCalls calls = plan.workload().calls();
+    return calls.equals(ClientCalls.BINARY)
+        ? new ClientCalls(ClientTransport.HTTP, true, false)
+        : calls;
   }
 }

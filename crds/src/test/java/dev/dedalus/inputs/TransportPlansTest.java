@@ -78,16 +78,18 @@ class TransportPlansTest {
   @Test
   void tlsTokensAndKeysEachCostMore() {
     String http = VOTING + ", workload: {transport: Http}";
-    double plain = routerMicros(http);
+    double plain = routerMicros(http + ", access: {anonymous: true}");
+    double closed = routerMicros(http);
 
-    assertTrue(routerMicros(http + ", access: {tls: {}}") > plain);
+    assertTrue(closed > plain);
+    assertEquals(closed, routerMicros(http + ", access: {tls: {}}"));
     assertTrue(
         routerMicros(
                 http + ", access: {tls: {}, rules: [{serviceAccounts: [ns/app], requests: ['*']}]}")
             > routerMicros(http + ", access: {tls: {}}"));
     assertTrue(
         routerMicros(http.replace("Http", "Http, requests: [{name: command, keyed: true}]"))
-            > plain);
+            > closed);
     assertTrue(routerMicros(http.replace("Http", "Batches")) < plain / 4);
   }
 

@@ -94,9 +94,11 @@ class ArchitectureTest {
   @Test
   void theOptimizerHasNoNetworkAndNoThreads() {
     DescribedPredicate<JavaClass> optimizer = in(ProductModule.OPTIMIZER, ProductModule.VALUES);
+    forbid(optimizer, resideInAnyPackage("java.util.concurrent..", "java.nio.channels.."));
+    // The JDK gives the jar of a class only as a URL.
     forbid(
-        optimizer,
-        resideInAnyPackage("java.net..", "java.util.concurrent..", "java.nio.channels.."));
+        optimizer.and(DescribedPredicate.not(JavaClass.Predicates.simpleName("JarHashes"))),
+        resideInAnyPackage("java.net.."));
     forbid(optimizer, JavaClass.Predicates.belongToAnyOf(Thread.class, ThreadLocal.class));
   }
 

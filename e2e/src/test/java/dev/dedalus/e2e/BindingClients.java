@@ -4,23 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.testcluster.Capability;
-import java.util.Locale;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * A pod that mounts a binding, and for which curl and the three clients each repeat a request. The test
- * cluster has no images with them, so they are the host's programs. They use the pod's network, its
- * DNS settings and its mounted Secret.
+ * A pod that mounts a binding, and for which curl and the three clients each repeat a request. The
+ * test cluster has no images with them, so they are the host's programs. They use the pod's
+ * network, its DNS settings and its mounted Secret.
  */
 final class BindingClients implements AutoCloseable {
   static final Path SOURCES =
@@ -53,7 +48,9 @@ final class BindingClients implements AutoCloseable {
         java.formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
   }
 
-  /** Returns the directory of the pod's process in {@code /proc}, which a unique argument reveals. */
+  /**
+   * Returns the directory of the pod's process in {@code /proc}, which a unique argument reveals.
+   */
   private Path startPod() throws Exception {
     long seconds = 100_000 + ProcessHandle.current().pid();
     String manifest =
@@ -71,7 +68,9 @@ final class BindingClients implements AutoCloseable {
           volumes: [{name: binding, secret: {secretName: %s}}]
         """
             .formatted(seconds, protocol.status("binding.name"));
-    protocol.store().kubectl("apply", "--filename=" + Files.writeString(folder.resolve("pod.yaml"), manifest));
+    protocol
+        .store()
+        .kubectl("apply", "--filename=" + Files.writeString(folder.resolve("pod.yaml"), manifest));
     protocol.store().kubectl("wait", "--for=condition=Ready", "pod/clients", "--timeout=120s");
     return Path.of("/proc", Plugin.run(List.of("pgrep", "-fx", "sleep " + seconds)).strip());
   }
@@ -80,9 +79,18 @@ final class BindingClients implements AutoCloseable {
     String script = "mount --bind resolv.conf /etc/resolv.conf && exec %s %s/root/binding";
     ProcessBuilder client =
         new ProcessBuilder(
-            "nsenter", "--net=" + pod.resolve("ns/net"), "unshare", "--mount", "sh", "-c", script.formatted(command, pod));
+            "nsenter",
+            "--net=" + pod.resolve("ns/net"),
+            "unshare",
+            "--mount",
+            "sh",
+            "-c",
+            script.formatted(command, pod));
     client.environment().keySet().removeIf(key -> key.toLowerCase(Locale.ROOT).endsWith("_proxy"));
-    client.directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output(name).toFile());
+    client
+        .directory(folder.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(output(name).toFile());
     clients.put(name, client.start());
   }
 

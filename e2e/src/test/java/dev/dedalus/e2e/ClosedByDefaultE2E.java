@@ -36,6 +36,7 @@ class ClosedByDefaultE2E {
   /** Prints each port that accepts a connection, and its responses. Arguments are the addresses. */
   private static final String VISIT =
       """
+      mkdir /tmp/visits
       send() { (printf '%%s HTTP/1.0\\r\\nContent-Type: application/json\\r\\nContent-Length: %%s\\r\\n\\r\\n%%s' \\
         "$1" ${#2} "$2"; sleep 3) | nc -w 3 $address $port 2>&1; echo; }
       for address in "$@"; do for port in 7400 7401 8080 9400 9401 9402 9403; do (
@@ -43,15 +44,15 @@ class ClosedByDefaultE2E {
         echo "open $port"
         for path in / /healthz /readyz /metrics /progress /tls /storage /openapi.json \\
             /v1/dead-letters /q/health /q/metrics /ui/picture.json; do
-          send "GET $path" "" >$(mktemp /tmp/visit-XXXXXX) &
+          send "GET $path" "" >$(mktemp -p /tmp/visits) &
         done
         for name in a b; do
-          send "POST /v1/requests/note" "$(printf '%s' $name)" >$(mktemp /tmp/visit-XXXXXX) &
+          send "POST /v1/requests/note" "$(printf '%s' $name)" >$(mktemp -p /tmp/visits) &
         done
         wait
-      ) >/tmp/visit-$address-$port & done; done
+      ) >/tmp/visits/$address-$port & done; done
       wait
-      cat /tmp/visit-*; rm /tmp/visit-*
+      cat /tmp/visits/*; rm -r /tmp/visits
       """
           .formatted(NOTE);
 

@@ -116,7 +116,8 @@ class ManifestToObjectsTest {
     Blueprint blueprint =
         Samples.blueprint(
             withKey("{secretKeyRef: {name: keys, key: signing}}")
-                + "  restore: {backup: latest, source: {url: 's3://backups/', secretName: s3}}\n");
+                + "  restore: {backup: latest, source: {url: 's3://backups/', secretName: s3,"
+                + " endpoint: 'https://s3.example.com'}}\n");
     Job job =
         new BackupJobs(blueprint, "operator")
             .restore(

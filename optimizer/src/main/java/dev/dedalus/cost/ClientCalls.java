@@ -17,16 +17,21 @@ public record ClientCalls(ClientTransport transport, boolean tls, boolean tokens
   private static final double BATCH = 64;
 
   private static final double LINE = 0.1;
-  private static final double TLS = 0.2;
+  private static final double TLS = 0.5;
   private static final double TOKEN = 0.1;
   private static final double KEY = 0.5;
 
   /** The price of a byte in JSON, relative to that of a byte of a message. */
   private static final double JSON_BYTE = 2;
 
+  /** Returns clients with the same access and another transport. */
+  public ClientCalls over(ClientTransport other) {
+    return other == ClientTransport.BINARY ? BINARY : new ClientCalls(other, tls, tokens);
+  }
+
   /** Returns the same clients with one call for each request. */
   public ClientCalls singly() {
-    return new ClientCalls(ClientTransport.HTTP, tls, tokens);
+    return over(ClientTransport.HTTP);
   }
 
   /**

@@ -1,16 +1,16 @@
 package dev.dedalus.diagnostics;
 
-import dev.dedalus.semantics.SecretParameter;
-import dev.dedalus.syntax.ParsedProgram;
-import dev.dedalus.value.Value;
 import dev.dedalus.semantics.ResourceFiles;
+import dev.dedalus.semantics.SecretParameter;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.ParseResult;
+import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Parser;
 import dev.dedalus.testing.sharding.IndependenceVerdict;
 import dev.dedalus.testing.sharding.KeyIndependence;
+import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,8 @@ record Diagnosed(String file, String text, List<Diagnostic> diagnostics) {
     List<Diagnostic> found =
         parsed
             .program()
-            .map(program -> diagnostics(Checker.check(program, secrets(program), new ResourceFiles())))
+            .map(program ->
+                diagnostics(Checker.check(program, secrets(program), new ResourceFiles())))
             .orElse(parsed.diagnostics());
     return new Diagnosed(file, text, found);
   }

@@ -11,7 +11,8 @@ import java.util.Map;
  * A running protocol and its settings.
  *
  * @param profile the one that the plan was made with
- * @param access says whether clients use TLS and tokens
+ * @param access says whether the measured clients use TLS and tokens
+ * @param plannedAccess says what the next plan of the manifest pays for
  * @param cores the CPU allowance of those processes that have less than one core
  * @param isAutoscaled whether the operator chooses the plan's goals
  */
@@ -20,6 +21,7 @@ public record Deployment(
     Plan plan,
     MachineProfile profile,
     ClientCalls access,
+    ClientCalls plannedAccess,
     Map<String, Double> cores,
     boolean isAutoscaled) {
   public Deployment {

@@ -3,6 +3,7 @@ package dev.dedalus.cli.analyze;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.cost.ClientCalls;
 import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.cost.CostFactors;
 import dev.dedalus.cost.MachineProfile;
@@ -36,7 +37,8 @@ record Remedy(ObjectNode patch, PlanResult result) {
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
     Workload workload = running.workload();
     if (differ(workload, observed)) {
-      workload = observed;
+      ClientCalls calls = deployment.plannedAccess().over(observed.calls().transport());
+      workload = new Workload(observed.requests(), observed.clients(), calls);
       spec.set("workload", json(observed));
     }
     if (!measured.equals(deployment.profile().factors())) {

@@ -90,9 +90,7 @@ public final class ObservedCosts {
     return new Workload(
         requests.isEmpty() ? plan.workload().requests() : requests,
         load.transport() == ClientTransport.HTTP ? OptionalInt.empty() : plan.workload().clients(),
-        isBinary
-            ? ClientCalls.BINARY
-            : new ClientCalls(load.transport(), access.tls(), access.tokens()));
+        access.over(isBinary ? ClientTransport.BINARY : load.transport()));
   }
 
   /** Returns the number of messages that a router sends for one request. */

@@ -53,7 +53,7 @@ record PodObservation(Deployment deployment, ObservedLoad load) {
       Map<String, Double> cores = cores(cluster.pods(active, List.of()), cluster.nodePods(name));
       return new PodObservation(
           new Deployment(
-              name, plan, profile, access, cores, spec.at("/goals/autoscale").isObject()),
+              name, plan, profile, access, access, cores, spec.at("/goals/autoscale").isObject()),
           load);
     }
   }

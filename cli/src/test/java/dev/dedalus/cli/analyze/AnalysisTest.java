@@ -42,6 +42,19 @@ class AnalysisTest {
   private static final double LARGE_STEPS = 0.01;
 
   @Test
+  void aPatchFromALocalRunInPlaintextPaysForTheManifestsTls() throws Exception {
+    ObservedLoad load = load(ClientTransport.HTTP, 15_000, 60, 25, SMALL_STEPS);
+    ClientCalls closed = deployment(Map.of()).access();
+    Deployment local =
+        new Deployment(
+            "p", PLAN, MachineProfile.SHIPPED, ClientCalls.BINARY, closed, Map.of(), false);
+
+    assertTrue(
+        patched(Analysis.of(local, load)).routers()
+            > patched(Analysis.of(deployment(Map.of()), load)).routers());
+  }
+
+  @Test
   void thePatchForSaturatedRoutersMeetsTheGoalAtTheMeasuredCosts() throws Exception {
     ObservedLoad load = load(ClientTransport.HTTP, 15_000, 60, 25, SMALL_STEPS);
 
@@ -110,7 +123,8 @@ class AnalysisTest {
   }
 
   private static Deployment deployment(Map<String, Double> cores) {
-    return new Deployment("p", PLAN, MachineProfile.SHIPPED, ClientCalls.BINARY, cores, false);
+    ClientCalls closed = new ClientCalls(ClientTransport.HTTP, true, false);
+    return new Deployment("p", PLAN, MachineProfile.SHIPPED, closed, closed, cores, false);
   }
 
   /** Returns a load that costs each participant a fifth of the leader's time. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.admin.backup.BackupArchive;
 import dev.dedalus.crds.resource.ClusterRestore;
 import dev.dedalus.crds.resource.ProtocolResource;
@@ -63,7 +64,9 @@ class RestoredRulesTest {
                 .program()
                 .orElseThrow());
     ProtocolResource protocol = new ProtocolResource();
-    protocol.setSpec(Json.MAPPER.readTree("{\"restore\": " + restore + "}"));
+    JsonNode spec = Json.MAPPER.readTree("{\"restore\": " + restore + "}");
+    spec.withObjectProperty("restore").put("arithmetic", "Checked");
+    protocol.setSpec(spec);
     return new ClusterRestore(new Unrestored(protocol), protocol, "", "", placement, Map.of());
   }
 }

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.dedalus.transport.address.AddressFile;
 import dev.dedalus.cli.Main;
 import dev.dedalus.cli.Outcome;
 import dev.dedalus.cli.local.ChildMain;
 import dev.dedalus.process.ListenAddress;
+import dev.dedalus.transport.address.AddressFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

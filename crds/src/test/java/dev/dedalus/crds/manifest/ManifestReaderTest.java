@@ -7,8 +7,8 @@ import dev.dedalus.crds.DedalusProtocol;
 import dev.dedalus.crds.Durability;
 import dev.dedalus.crds.Goals;
 import dev.dedalus.crds.PodSettings;
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class ManifestReaderTest {

@@ -2,7 +2,6 @@ package dev.dedalus.operator.validate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.crds.manifest.ManifestCode;
-import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.LibraryUse;

@@ -14,6 +14,7 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.ShardedStore;
 import dev.dedalus.operator.volumes.DeploymentIdentity;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -268,7 +269,9 @@ class DataSafetyTest {
   @Test
   void theIdentityStaysWithTheData() {
     SimulatedCluster cluster = new SimulatedCluster("{}");
-    JsonNode spec = cluster.protocol().getSpec();
+    JsonNode spec = cluster.protocol().getSpec().deepCopy();
+    // Without their record, volumes are otherwise taken for those of release 2.
+    spec.withObjectProperty("program").put("libraryRevision", LibraryRevision.LATEST.number());
     Set<String> first = Set.of(cluster.protocol().getMetadata().getUid());
     for (Class<? extends HasMetadata> deleted :
         List.of(Pod.class, ConfigMap.class, PersistentVolumeClaim.class)) {
