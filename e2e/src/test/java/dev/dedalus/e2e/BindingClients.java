@@ -30,10 +30,13 @@ final class BindingClients implements AutoCloseable {
     protocol.store().cluster().require(Capability.NODE_NETWORK);
     this.protocol = protocol;
     this.folder = folder;
-    String go = "cd clients/go && CGO_ENABLED=0 go build -trimpath -o %s/go-client %s/client.go";
-    var _ = Plugin.run(List.of("sh", "-c", go.formatted(folder, SOURCES)));
-    String python = "env PYTHONPATH=%s/clients/python python3 -B %s/client.py";
-    String java = "%s/bin/java -XX:TieredStopAtLevel=1 -cp %s Client.java";
+    var _ =
+        Plugin.run(
+            List.of(
+                "sh",
+                "-c",
+                "cd clients/go && CGO_ENABLED=0 go build -trimpath -o %s/go-client %s/client.go"
+                    .formatted(folder, SOURCES)));
     Files.copy(SOURCES.resolve("Client.java.txt"), folder.resolve("Client.java"));
 
     Path pod = startPod();
@@ -41,11 +44,16 @@ final class BindingClients implements AutoCloseable {
         folder.resolve("resolv.conf"), Files.readString(pod.resolve("root/etc/resolv.conf")));
     start(pod, "curl", "sh " + SOURCES.resolve("client.sh"));
     start(pod, "go", "./go-client");
-    start(pod, "python", python.formatted(Repository.ROOT, SOURCES));
+    start(
+        pod,
+        "python",
+        "env PYTHONPATH=%s/clients/python python3 -B %s/client.py"
+            .formatted(Repository.ROOT, SOURCES));
     start(
         pod,
         "java",
-        java.formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
+        "%s/bin/java -XX:TieredStopAtLevel=1 -cp %s Client.java"
+            .formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
   }
 
   /**
@@ -76,7 +84,6 @@ final class BindingClients implements AutoCloseable {
   }
 
   private void start(Path pod, String name, String command) throws IOException {
-    String script = "mount --bind resolv.conf /etc/resolv.conf && exec %s %s/root/binding";
     ProcessBuilder client =
         new ProcessBuilder(
             "nsenter",
@@ -85,7 +92,8 @@ final class BindingClients implements AutoCloseable {
             "--mount",
             "sh",
             "-c",
-            script.formatted(command, pod));
+            "mount --bind resolv.conf /etc/resolv.conf && exec %s %s/root/binding"
+                .formatted(command, pod));
     client.environment().keySet().removeIf(key -> key.toLowerCase(Locale.ROOT).endsWith("_proxy"));
     client
         .directory(folder.toFile())

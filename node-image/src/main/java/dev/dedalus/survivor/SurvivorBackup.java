@@ -1,6 +1,5 @@
 package dev.dedalus.survivor;
 
-import java.util.Objects;
 import dev.dedalus.admin.backup.BackupManifest;
 import dev.dedalus.admin.backup.BackupWriter;
 import dev.dedalus.admin.backup.LostQuorum;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -184,7 +184,8 @@ public final class SurvivorBackup {
     List<ShardSource> hosted = sources.subList(schema.shards().first(), schema.shards().end());
     AtomicReference<ExternalInputs> inputs = new AtomicReference<>(ExternalInputs.NONE);
     copies.read(survivor(node, hosted.getFirst()), rows -> inputs.set(rows.owner().inputs()));
-    try (SnapshotBuilder snapshot = new SnapshotBuilder(schema.withInputs(Objects.requireNonNull(inputs.get())), scratch)) {
+    try (SnapshotBuilder snapshot =
+        new SnapshotBuilder(schema.withInputs(Objects.requireNonNull(inputs.get())), scratch)) {
       for (ShardSource source : hosted) {
         copies.read(survivor(node, source), rows -> copy(rows, source.shard().index(), snapshot));
       }

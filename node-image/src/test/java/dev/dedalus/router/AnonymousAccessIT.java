@@ -4,6 +4,7 @@ import static dev.dedalus.router.SecuredPort.assertContains;
 import static dev.dedalus.router.SecuredPort.assertStatus;
 import static dev.dedalus.router.SecuredPort.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.dedalus.admin.access.AccessFile;
@@ -108,7 +109,8 @@ class AnonymousAccessIT extends SecuredRouterFixture {
   }
 
   private static RequestException rejection(DedalusClient client) {
-    return (RequestException)
-        assertThrows(CompletionException.class, () -> call(client)).getCause();
+    return assertInstanceOf(
+        RequestException.class,
+        assertThrows(CompletionException.class, () -> call(client)).getCause());
   }
 }

@@ -66,7 +66,8 @@ final class YamlTree {
       return tree.documents(tree.composer(text));
     } catch (MarkedYAMLException e) {
       Place place = e.getProblemMark() == null ? tree.reached : place(e.getProblemMark(), 1);
-      throw new YamlException(place, firstLine(Objects.toString(e.getProblem(), String.valueOf(e.getMessage()))));
+      throw new YamlException(
+          place, firstLine(Objects.toString(e.getProblem(), String.valueOf(e.getMessage()))));
     } catch (YAMLException e) {
       throw new YamlException(tree.reached, firstLine(String.valueOf(e.getMessage())));
     }

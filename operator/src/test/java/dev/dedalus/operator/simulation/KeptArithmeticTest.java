@@ -43,8 +43,6 @@ class KeptArithmeticTest {
           .replace("\n", " ");
 
   /** A program of the user's own, whose plan changes with the library. */
-  private static final String INCLUDING =
-      "tls: {peers: Disabled}, goals: {maxPods: 16}, program: {inline: %s}";
 
   /** Runs a spec as an operator with the first library revision would. */
   private static SimulatedCluster deployed(String spec) {
@@ -125,7 +123,10 @@ class KeptArithmeticTest {
   void aLibraryUpdateKeepsWrappingAlsoWithOtherGoals() {
     String text = ProgramLibrary.text("log", LibraryRevision.FIRST).orElseThrow();
     for (String goals : List.of("goals: {maxPods: 16}", "goals: {maxPods: 17}")) {
-      SimulatedCluster cluster = deployed(INCLUDING.formatted(TextNode.valueOf(text)));
+      SimulatedCluster cluster =
+          deployed(
+              "tls: {peers: Disabled}, goals: {maxPods: 16}, program: {inline: %s}"
+                  .formatted(TextNode.valueOf(text)));
       awaitAnotherPlan(
           cluster,
           () -> {
