@@ -42,7 +42,6 @@ class KeptArithmeticTest {
       """
           .replace("\n", " ");
 
-  /** A program of the user's own, whose plan changes with the library. */
 
   /** Runs a spec as an operator with the first library revision would. */
   private static SimulatedCluster deployed(String spec) {
