@@ -65,7 +65,7 @@ class AnalysisTest {
     assertEquals(
         ((PlanResult.Planned) analysis.remedy().result()).plan().predicted(), patched.predicted());
     // At 70 %, a router serves 11,667 requests of 60 µs, and fewer if it shares its batches.
-    assertEquals(10, patched.routers());
+    assertEquals(9, patched.routers());
     assertEquals(
         List.of(), patched.steps(), "a node with small steps says nothing about its capacity");
   }

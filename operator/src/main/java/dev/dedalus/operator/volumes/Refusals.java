@@ -51,8 +51,9 @@ final class Refusals {
         ("the PersistentVolumeClaims %s hold data of an earlier protocol with this name, and no"
                 + " record says which plan wrote them. To use the data, apply the spec that the"
                 + " protocol last had, with workload.clients if its plan was partitioned by client,"
-                + " and with program.libraryRevision if release 0.7.0 or later wrote them. Then set the annotation %s to the prefix data-ID of the current"
-                + " claims. To start empty, delete the claims")
+                + " and with program.libraryRevision if release 0.7.0 or later wrote them. Then set"
+                + " the annotation %s to the prefix data-ID of the current claims. To start empty,"
+                + " delete the claims")
             .formatted(Claim.names(claims), Adoption.ANNOTATION));
   }
 
