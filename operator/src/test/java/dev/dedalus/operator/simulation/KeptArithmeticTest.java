@@ -42,7 +42,6 @@ class KeptArithmeticTest {
       """
           .replace("\n", " ");
 
-
   /** Runs a spec as an operator with the first library revision would. */
   private static SimulatedCluster deployed(String spec) {
     SimulatedCluster cluster =
