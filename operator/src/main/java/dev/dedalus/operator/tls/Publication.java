@@ -22,6 +22,9 @@ import java.util.TreeMap;
 
 /** Derives the Secrets that pods mount, the clients' CA bundle and the binding from a state. */
 final class Publication {
+  /** The binding's entry with the revision of its token, which outlives a deleted state. */
+  static final String TOKEN_REVISION = "revision";
+
   private final TlsStore store;
   private final TlsNames names;
   private final TlsState state;
@@ -138,6 +141,7 @@ final class Publication {
               URI.create(scheme + "://" + names.host() + ":" + Ports.CLIENTS),
               state.token().map(TokenRotation::token),
               tls == null ? Optional.empty() : routerAuthorities(tls, bundle));
+      state.token().ifPresent(token -> data.put(TOKEN_REVISION, String.valueOf(token.revision())));
       if (!store.secret(names.binding()).equals(Optional.of(data))) {
         store.writeSecret(names.binding(), data);
       }

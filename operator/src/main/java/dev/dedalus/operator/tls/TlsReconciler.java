@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -153,13 +154,15 @@ final class TlsReconciler {
 
   private Optional<TokenRotation> recoverToken(TlsSettings settings) {
     try {
-      Optional<String> token =
-          store.secret(names.binding()).map(files -> files.get(BindingFiles.TOKEN));
-      return settings
-          .token()
-          .flatMap(wanted -> token.map(text -> TokenRotation.of(text, wanted.revision())));
-    } catch (TlsStore.RefusedException foreign) {
-      // The publication reports it.
+      return store
+          .secret(names.binding())
+          .filter(files -> settings.token().isPresent() && files.containsKey(BindingFiles.TOKEN))
+          .map(files ->
+              TokenRotation.of(
+                  Objects.requireNonNull(files.get(BindingFiles.TOKEN)),
+                  Integer.parseInt(files.getOrDefault(Publication.TOKEN_REVISION, ""))));
+    } catch (TlsStore.RefusedException | NumberFormatException unusable) {
+      // The publication reports a foreign binding, and replaces an edited one.
       return Optional.empty();
     }
   }

@@ -51,6 +51,7 @@ class BindingTest {
             "host", "durable.test.svc",
             "port", "8080",
             "token", first,
+            "revision", "0",
             "header", "Authorization: Bearer " + first,
             "ca.crt", protocol.store.get("durable-ca", "ca.crt")),
         protocol.store.get(BINDING));
@@ -131,6 +132,17 @@ class BindingTest {
     protocol.rounds();
     assertEquals(first, token());
     assertTrue(accepts(first));
+  }
+
+  @Test
+  void aDeletedStateDoesNotSkipARotation() {
+    protocol.spec("access: {token: {revision: 1, gracePeriod: 0s}}");
+    protocol.store.objects.remove(SimulatedProtocol.STATE);
+    protocol.until(() -> {
+      assertTrue(accepts(token()));
+      return !accepts(first);
+    });
+    assertEquals(1, summary().tokenRevision());
   }
 
   @Test
