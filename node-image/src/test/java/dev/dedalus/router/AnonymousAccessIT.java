@@ -92,6 +92,7 @@ class AnonymousAccessIT extends SecuredRouterFixture {
         DedalusClient anonymous = connect(files.tls());
         DedalusClient bound = connect(files.tls().withTokens(() -> TOKEN))) {
       List.of(plain, anonymous, bound).forEach(AnonymousAccessIT::call);
+      assertEquals(2, security.control().orElseThrow().insecureRequests().get());
 
       admit(false, false);
       assertContains("requires TLS", rejection(plain));

@@ -100,13 +100,19 @@ public final class ConnectionAccess {
     return admit(control.verifyToken(bearerToken));
   }
 
-  /** Returns the caller again if it may send a request now, and otherwise the rejection. */
+  /** Returns the verdict on a request that has arrived, and counts it if it is insecure. */
   public Verdict authorize(Caller caller, String request) {
-    var _ = control.refresh();
-    Verdict admitted = admit(caller);
-    if (admitted instanceof Caller && (isPlaintext || caller.equals(Caller.ANONYMOUS))) {
+    Verdict verdict = verdictOn(caller, request);
+    if (verdict instanceof Caller && (isPlaintext || caller.equals(Caller.ANONYMOUS))) {
       control.insecureRequests().increment();
     }
+    return verdict;
+  }
+
+  /** Returns the caller again if it may send a request now, and otherwise the rejection. */
+  public Verdict verdictOn(Caller caller, String request) {
+    var _ = control.refresh();
+    Verdict admitted = admit(caller);
     return admitted instanceof Rejection || control.allows(caller, request)
         ? admitted
         : new Rejection(

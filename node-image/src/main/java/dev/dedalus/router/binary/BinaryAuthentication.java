@@ -58,15 +58,19 @@ final class BinaryAuthentication {
 
   /** Returns the names of the requests that the caller may not send at present. */
   List<String> forbidden(Catalogue catalogue) {
+    Verdict verdict = current();
     return catalogue.requests().stream()
         .map(RequestForm::name)
-        .filter(request -> verdictOn(request) instanceof Rejection)
+        .filter(request ->
+            !(verdict instanceof Caller caller
+                && access.verdictOn(caller, request) instanceof Caller))
         .toList();
   }
 
   /** Returns a rejection unless the caller may send a request. */
   Optional<Rejection> authorize(String request) {
-    return recorded(verdictOn(request));
+    Verdict verdict = current();
+    return recorded(verdict instanceof Caller caller ? access.authorize(caller, request) : verdict);
   }
 
   /** Returns whether the credentials are still valid, and a rule still names the caller. */
@@ -83,11 +87,6 @@ final class BinaryAuthentication {
     boolean failedBefore = failedLastCheck;
     failedLastCheck = verdict instanceof Rejection;
     return failedBefore ? recorded(verdict) : Optional.empty();
-  }
-
-  private Verdict verdictOn(String request) {
-    Verdict verdict = current();
-    return verdict instanceof Caller caller ? access.authorize(caller, request) : verdict;
   }
 
   private Verdict current() {
