@@ -1,5 +1,6 @@
 package dev.dedalus.transfer;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.semantics.Relation;
@@ -91,9 +92,11 @@ record RowConversion(
           .conversion(relation, table.statement().getAsInt(), source.columns(), columns)
           .map(change -> new RowConversion(target, Optional.of(change), false, columns));
     }
-    List<Integer> all = IntStream.range(0, source.columns().size()).boxed().toList();
+    // Stored replies lose their key, and still differ in the index of their log entry.
+    int first = source.name().equals(RaftSchema.REPLIES.qualified()) ? 1 : 0;
+    List<Integer> kept = IntStream.range(first, source.columns().size()).boxed().toList();
     if (columns.size() != types.size()
-        || !columns.stream().filter(index -> index >= 0).toList().equals(all)) {
+        || !columns.stream().filter(index -> index >= 0).toList().equals(kept)) {
       return Optional.empty();
     }
     List<Value> defaults = new ArrayList<>();
@@ -108,14 +111,14 @@ record RowConversion(
     return Optional.of(
         new RowConversion(
             target,
-            defaults.isEmpty()
+            defaults.isEmpty() && first == 0
                 ? Optional.empty()
-                : Optional.of(row -> widened(row, columns, defaults)),
+                : Optional.of(row -> rearranged(row, columns, defaults)),
             false,
             columns));
   }
 
-  private static Row widened(Row row, List<Integer> columns, List<Value> defaults) {
+  private static Row rearranged(Row row, List<Integer> columns, List<Value> defaults) {
     Value[] values = new Value[columns.size()];
     int added = 0;
     for (int i = 0; i < values.length; i++) {

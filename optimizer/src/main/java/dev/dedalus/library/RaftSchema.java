@@ -40,6 +40,8 @@ public enum RaftSchema {
   EXECUTES(4, 4),
   /** {@code (number, client, id, tag)}: a read that this tick answers. */
   READER(4, 4),
+  /** {@code (key, client, id, index, fingerprint, code, value)}: the reply to a command. */
+  REPLIES(7, 4),
   /** The stored replies of commands without a key. Only the expansion of a service has them. */
   UNKEYED_REPLIES(6, 4),
   /** {@code (term)}: the timer after ten periods of which a stored reply expires. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -23,6 +24,8 @@ import java.util.stream.Collectors;
  * @param keep a register's clause, such as {@code max(v)}
  * @param replacesRows whether the {@code renames} statement has a row after {@code with}
  * @param isResizable whether {@code log resizable} names the relation
+ * @param requestKeys for the stored replies of a service, each request's key as {@code put by key};
+ *     empty if a release before 0.7 has recorded them
  * @param service present for the table of a service, unless release 4 has recorded it
  */
 record DurableDeclaration(
@@ -32,13 +35,15 @@ record DurableDeclaration(
     Optional<String> formerName,
     boolean replacesRows,
     boolean isResizable,
+    List<String> requestKeys,
     Optional<ServiceTable> service) {
   private static final String DEFAULT = " default";
   private static final String SERVICE = "; service ";
   private static final Pattern TEXT =
       Pattern.compile(
           "\\((?<columns>.*?)\\)(?: key \\((?<key>[^()]*)\\)(?: keep (?<keep>\\S+))?)?"
-              + "(?: renames (?<former>\\S+)(?<row> with a row)?)?(?<resizable> resizable)?");
+              + "(?: renames (?<former>\\S+)(?<row> with a row)?)?(?<resizable> resizable)?"
+              + "(?: for (?<requests>.+))?");
 
   /**
    * A comma between columns or members. Unlike one within a tuple, it precedes a name and a colon.
@@ -68,6 +73,7 @@ record DurableDeclaration(
       Relation relation,
       Map<String, DeclaredType> declared,
       boolean isResizable,
+      List<String> requestKeys,
       Optional<ServiceTable> service) {
     TableMigration migration = TableMigration.of(relation);
     List<String> names = relation.columns().stream().map(Relation.Column::name).toList();
@@ -87,6 +93,7 @@ record DurableDeclaration(
         migration.formerName(),
         migration.replacement().isPresent(),
         isResizable,
+        requestKeys,
         service);
   }
 
@@ -102,6 +109,7 @@ record DurableDeclaration(
           Optional.empty(),
           false,
           false,
+          List.of(),
           Optional.empty());
     }
     return new DurableDeclaration(
@@ -111,6 +119,7 @@ record DurableDeclaration(
         Optional.ofNullable(parts.group("former")),
         parts.group("row") != null,
         parts.group("resizable") != null,
+        split(Pattern.compile(", "), Objects.requireNonNullElse(parts.group("requests"), "")),
         halves.length == 1 ? Optional.empty() : ServiceTable.parse(halves[1]));
   }
 
@@ -137,6 +146,7 @@ record DurableDeclaration(
         + formerName.map(" renames "::concat).orElse("")
         + (replacesRows ? " with a row" : "")
         + (isResizable ? " resizable" : "")
+        + (requestKeys.isEmpty() ? "" : " for " + String.join(", ", requestKeys))
         + service.map(table -> SERVICE + table.json()).orElse("");
   }
 

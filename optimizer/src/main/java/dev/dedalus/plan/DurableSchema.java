@@ -67,6 +67,7 @@ public record DurableSchema(
                             Objects.requireNonNull(component.relations().get(relation)),
                             types.structured(columns.getOrDefault(relation, List.of())),
                             resizable.contains(relation),
+                            KeyedReplies.requestKeys(program, relation),
                             Optional.ofNullable(ofService.get(relation)))
                         .text()));
       }

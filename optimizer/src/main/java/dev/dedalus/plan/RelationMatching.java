@@ -57,6 +57,11 @@ final class RelationMatching {
   }
 
   private void match(String name) {
+    Optional<Conversion.Table> rekeyed = KeyedReplies.rekeyed(name, before, after);
+    if (rekeyed.isPresent()) {
+      tables.put(name, rekeyed.get());
+      return;
+    }
     DurableDeclaration old = before.declaration(name);
     String successor = successor(name);
     if (!after.relations().containsKey(successor)) {

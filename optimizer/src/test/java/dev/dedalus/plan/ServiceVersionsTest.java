@@ -70,6 +70,26 @@ class ServiceVersionsTest {
   }
 
   @Test
+  void storedRepliesLoseTheirKeyOnlyIfARequestGetsAnother() {
+    String byKey =
+        TEXT.replace("key (key);", "key (key, value) sharded by key;")
+            .replace("-> stored", "sharded by key -> stored");
+    String byValue = byKey.replace("by key", "by value");
+    String extended =
+        byKey
+            .replace("reply", "request touch(id: int, n: int) sharded by n -> stored; reply")
+            .replace("  data(k", "  stored{} :~ touch{}. data(k");
+
+    assertEquals(
+        Map.of(
+            "server.raft::replies",
+            new Conversion.Table("raft::unkeyed_replies", Optional.of(List.of(1, 2, 3, 4, 5, 6)))),
+        SchemaChange.between(schema(byKey), schema(byValue)).conversion().tables());
+    assertEquals(
+        Conversion.NONE, SchemaChange.between(schema(byKey), schema(extended)).conversion());
+  }
+
+  @Test
   void theAuthorCannotConvertTheProtocol() {
     for (String statement :
         List.of(

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.cli.Outcome;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replicated service changes its tables and its {@code f}, with real processes. */
 @Timeout(900)
@@ -65,6 +68,49 @@ class ConversionIT {
               .body();
       assertEquals(expected, new ObjectMapper().readTree(reply).at("/fields/n").asLong(-1), reply);
     }
+  }
+
+  /** The second key also has another type, so the table of replies changes its columns. */
+  @ParameterizedTest
+  @ValueSource(strings = {"group", "lot"})
+  void aRetryIsRecognizedAfterItsKeyHasChanged(String key) throws Exception {
+    String template =
+        """
+        request add(name: string, group: string, lot: int) sharded by KEY -> added;
+        reply added(n: int);
+        service server survives f {
+          table data(name: string, group: string, lot: int, n: int) key (name, group, lot) sharded by KEY;
+          next(name, group, lot, n + 1) :- add{name, group, lot}, data{name, group, lot, n else 0}.
+          data(name, group, lot, n) :+ next(name, group, lot, n).
+          added{n} :~ next(_, _, _, n).
+        }
+        """;
+    String changed = file(template.replace("KEY", key), 0);
+    String data = work + "/data";
+    String backup = work + "/counters.backup";
+    try (Running running =
+        Running.start(
+            temporary, "--data", data, "--base", file(template.replace("KEY", "name"), 0))) {
+      assertEquals(1, addOnce(running, "first"));
+      assertEquals(0, InProcess.run(temporary, "backup", "counters", "-o", backup).status());
+      CliProcess applied = CliProcess.run(temporary, "apply", "--base", changed);
+      assertEquals(0, applied.status(), applied + running.command().errors());
+      assertEquals(1, addOnce(running, "first"));
+      assertEquals(2, addOnce(running, "second"));
+    }
+    try (Running running =
+        Running.start(
+            temporary, "--data", work + "/copy", "--restore", backup, "--base", changed)) {
+      assertEquals(1, addOnce(running, "first"));
+      assertEquals(2, addOnce(running, "second"));
+    }
+  }
+
+  private static long addOnce(Running running, String key) throws Exception {
+    HttpResponse<String> response =
+        running.postOnce(key, "add?timeout=60s", "{\"name\":\"a\",\"group\":\"b\",\"lot\":1}");
+    assertEquals(200, response.statusCode(), response.body());
+    return new ObjectMapper().readTree(response.body()).at("/fields/n").asLong();
   }
 
   @Test
