@@ -57,7 +57,12 @@ final class EqualEffects {
         effects.add(fresh);
       }
     }
-    effects.forEach(effect -> check.checkEffect(effect.get()));
+    RivalEffects rivals = new RivalEffects(rules, scope);
+    for (Supplier<KnownVariables> effect : effects) {
+      KnownVariables known = effect.get();
+      check.checkEffect(known);
+      rivals.check(known.rule);
+    }
   }
 
   private static boolean sends(Rule rule) {

@@ -122,6 +122,15 @@ final class Scope {
     this.flow = new BodyFlow(this::inputs);
   }
 
+  boolean isTable(String relation) {
+    return declaration(relation, Declaration.Table.class).isPresent();
+  }
+
+  /** Whether only rules or facts of this body define a relation. */
+  boolean isDerived(String relation) {
+    return derived.contains(relation) && declared(relation).isEmpty();
+  }
+
   static Declaration.Column column(String name, String type) {
     return new Declaration.Column(name, new TypeName.Simple(type, Span.NONE), Span.NONE);
   }

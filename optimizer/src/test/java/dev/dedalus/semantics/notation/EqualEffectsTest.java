@@ -6,11 +6,16 @@ import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.Parser;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EqualEffectsTest {
+  private static final String BONUS = "accounts{k, m: m + 30} :+ go{k}, accounts{k, m}, gold{k}. ";
+
   private static List<DiagnosticCode> codes(String rules) {
     String text =
         """
@@ -20,6 +25,7 @@ class EqualEffectsTest {
         channel credit(k: int, cents: int, item: int = 0) sharded by k;
         service s {
           table accounts(k: int, m: int) key (k);
+          table gold(k: int);
           table cart(k: int, item: int, seller: int, cents: int) key (k, item);
           %s
         }
@@ -59,6 +65,48 @@ class EqualEffectsTest {
       })
   void anEffectThatDeterminesItsRowsIsNot(String rules) {
     assertEquals(List.of(), codes(rules));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        BONUS + "accounts{k: j, m: n + 30} :+ accounts{k: j, m: n}, go{k: j}, j > 9.",
+        BONUS
+            + "e(k) :- go{k}."
+            + " accounts{k, m: m + fee} :+ e(k), accounts{k, m}, cart{k, item: 1, cents: fee}.",
+        "credit{k, cents: 30} :~ go{k}, gold{k}. credit{k, cents: 30} :~ go{k}, k > 9.",
+        "e(k) :- go{k}, gold{k}. credit{k, cents: 3} :~ e(k). credit{k, cents: m} :~ go{k}, accounts{k, m}."
+      })
+  void twoRulesWithOneEffectAreReported(String rules) {
+    assertEquals(List.of(DiagnosticCode.EQUAL_EFFECTS), codes(rules));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        BONUS + "accounts{k, m: m + 30} :+ go{k}, accounts{k, m}, !gold{k}.",
+        BONUS + "accounts{k, m: m - 30} :+ go{k}, accounts{k, m}.",
+        BONUS + "accounts{k: 0, m: m + 30} :+ go{k}, accounts{k: 0, m}, k != 0.",
+        BONUS + "accounts{k, m: m + cents} :+ credit{k, cents}, accounts{k, m}.",
+        "credit{k, cents: 3} :~ go{k}, k > 9. credit{k, cents: 3} :~ go{k}, k < 0.",
+        "credit{k, cents: 3} :~ go{k}, accounts{k, m: 1}. credit{k, cents: 3} :~ go{k}, accounts{k, m: 2}.",
+        "credit{k, cents: 3, item: 1} :~ go{k}, gold{k}. credit{k, cents: 3, item: 2} :~ go{k}.",
+        "a(k) :- go{k}, gold{k}. b(k) :- go{k}, !a(k). credit{k, cents: 3} :~ a(k). credit{k, cents: 3} :~ b(k).",
+        "e(k) :- go{k}, gold{k}. e(k) :- go{k}, k > 9. credit{k, cents: 3} :~ e(k)."
+      })
+  void rulesThatExcludeEachOtherOrDifferAreNot(String rules) {
+    assertEquals(List.of(), codes(rules));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, 1", "0, 0"})
+  void theSearchForASecondRuleIsBounded(int beyondLimit, int reports) {
+    String send = "credit{k, cents: %d} :~ go{k}. ";
+    String between =
+        IntStream.rangeClosed(1, RivalEffects.RIVALS_MAX + beyondLimit)
+            .mapToObj(send::formatted)
+            .collect(Collectors.joining());
+    assertEquals(reports, codes(send.formatted(0) + between + send.formatted(0)).size());
   }
 
   @Test
