@@ -159,8 +159,7 @@ public final class NodeMain {
                 health,
                 System.out,
                 log);
-        wal = Optional.of(startup.open(plan, node));
-        deployment.ifPresent(startup::mark);
+        wal = Optional.of(startup.open(plan, node, deployment));
         options = startup.options();
         now = wal.get().begin(System.currentTimeMillis());
       }

@@ -82,7 +82,7 @@ final class NodeStartup implements StorageEnvironment {
   }
 
   /** Blocks until the node has a WAL that it may use. */
-  NodeWal open(Plan plan, PhysicalNode node) throws IOException {
+  NodeWal open(Plan plan, PhysicalNode node, Optional<DeploymentId> deployment) throws IOException {
     Optional<DeltaReceiver> deltas = restore(plan, node);
     if (required.isPresent()) {
       await(required.get());
@@ -95,25 +95,15 @@ final class NodeStartup implements StorageEnvironment {
             log);
     NodeWal wal = NodeWal.open(storage, this, plan.placement(), node, plan.nodesHash(), log::warn);
     deltas.ifPresent(wal::follow);
-    storage.savePeersPeriodically();
+    // Only now is the WAL known to be of this node and plan.
+    deployment.ifPresent(own ->
+        storage.writeOrPostpone(
+            "the deployment", () -> new DeploymentMark(directory).writeIfAbsent(own)));
+    storage.savePeriodically();
     if (storage.status().loss().isPresent()) {
       statusChanged(storage.status());
     }
     return wal;
-  }
-
-  /**
-   * Marks the volume after {@link #open} has shown that its WAL is of this node and plan. A full
-   * disk must not prevent a start.
-   */
-  void mark(DeploymentId deployment) {
-    try {
-      new DeploymentMark(directory).writeIfAbsent(deployment);
-    } catch (IOException failed) {
-      log.warn(
-          "cannot record the deployment on the volume until the next start: "
-              + NodeLifecycle.sentence(failed));
-    }
   }
 
   /** A node that has run never takes a backup, because the other nodes have moved on. */

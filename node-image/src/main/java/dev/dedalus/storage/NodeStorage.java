@@ -22,6 +22,8 @@ import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -43,7 +45,16 @@ public final class NodeStorage {
   private Consumer<StorageStatus> statusChanged = status -> {};
   private volatile SourceSearch search = SourceSearch.among(List.of());
   private boolean startedBlank;
-  private boolean runIsRecorded;
+  private volatile boolean runIsRecorded;
+  private volatile boolean hasSearch;
+  private final Queue<MetadataWrite> postponed = new ConcurrentLinkedQueue<>();
+
+  /** A write of a small file, which can be repeated. */
+  @FunctionalInterface
+  public interface MetadataWrite {
+    /** Makes the file durable. */
+    void run() throws IOException;
+  }
 
   /**
    * Refers to a directory that the caller has locked.
@@ -86,6 +97,7 @@ public final class NodeStorage {
   }
 
   private void beginSearch() {
+    hasSearch = true;
     if (state.recovery().isPresent()) {
       SourceSearch fresh = SourceSearch.among(role.sources());
       search = isLossAccepted() ? fresh.withAcceptance() : fresh;
@@ -177,7 +189,7 @@ public final class NodeStorage {
     return environment.isRestored() ? Origin.RESTORED : Origin.ADOPTED;
   }
 
-  /** A full disk must not prevent a start. A run that is not recorded reports no position. */
+  /** A run reports no position until it is recorded. */
   private void recordRun(WriteAheadLog wal, Origin origin) {
     WalHistory history =
         state
@@ -185,13 +197,31 @@ public final class NodeStorage {
             .orElseGet(
                 () -> new WalHistory(random.nextLong(), origin, wal.hasFirstSnapshot(), List.of()));
     state = state.with(history.with(new WalHistory.Run(random.nextLong(), wal.offset())));
+    writeOrPostpone("this start", this::saveRun);
+  }
+
+  private synchronized void saveRun() throws IOException {
+    StorageFile.write(disk, state);
+    runIsRecorded = true;
+  }
+
+  /** Writes now, or else in the background, because a full disk must not prevent a start. */
+  public void writeOrPostpone(String subject, MetadataWrite write) {
     try {
-      StorageFile.write(disk, state);
-      runIsRecorded = true;
+      write.run();
     } catch (IOException failed) {
-      log.warn(
-          "cannot record this start, so peers cannot detect a rollback of its writes: "
-              + Causes.describe(failed));
+      log.warn("cannot record " + subject + " yet, and keeps trying: " + Causes.describe(failed));
+      postponed.add(write);
+    }
+  }
+
+  void retryPostponed() {
+    try {
+      for (MetadataWrite write; (write = postponed.peek()) != null; postponed.remove()) {
+        write.run();
+      }
+    } catch (IOException stillFailing) {
+      // The first attempt has logged the cause.
     }
   }
 
@@ -279,17 +309,23 @@ public final class NodeStorage {
   }
 
   /**
-   * Deletes the files of an earlier loss because the disk is full.
+   * Deletes the files of an earlier loss because the disk is full, unless they may be the last
+   * copy.
    *
-   * @return whether there were any
+   * @return whether it has deleted any
    */
   public boolean freeSpace() throws IOException {
-    return SetAsideFiles.delete(disk, log::warn);
+    boolean isExpendable =
+        state.recovery().isEmpty()
+            || !role.recoversFromPeers()
+            || isLossAccepted()
+            || (hasSearch && search.found());
+    return isExpendable && SetAsideFiles.delete(disk, log::warn);
   }
 
-  /** Starts to store the positions that peers report, in the background. */
-  public void savePeersPeriodically() {
-    peers.savePeriodically();
+  /** Starts to store the peers' positions and the postponed files, in the background. */
+  public void savePeriodically() {
+    peers.savePeriodically(this::retryPostponed);
   }
 
   /** Stores the peers' positions for the last time. Call it before closing the WAL. */
@@ -322,7 +358,7 @@ public final class NodeStorage {
     return state;
   }
 
-  void save(StorageState next) throws IOException {
+  synchronized void save(StorageState next) throws IOException {
     StorageFile.write(disk, next);
     state = next;
   }

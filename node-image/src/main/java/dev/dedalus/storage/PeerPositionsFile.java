@@ -68,9 +68,18 @@ public final class PeerPositionsFile {
     return positions;
   }
 
-  /** Keeps the file up to date in the background, until {@link #close}. */
-  void savePeriodically() {
-    var _ = saver.scheduleWithFixedDelay(this::save, SAVE_SECONDS, SAVE_SECONDS, TimeUnit.SECONDS);
+  /** Keeps the file up to date in the background, and runs other writes, until {@link #close}. */
+  void savePeriodically(Runnable otherWrites) {
+    var _ =
+        saver.scheduleWithFixedDelay(
+            () -> saveWith(otherWrites), SAVE_SECONDS, SAVE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private synchronized void saveWith(Runnable otherWrites) {
+    if (!closed) {
+      otherWrites.run();
+      save();
+    }
   }
 
   /** Writes the file if a position has changed. A failure is logged, and the next call retries. */

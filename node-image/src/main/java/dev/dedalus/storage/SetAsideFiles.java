@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * The segments and snapshots of a WAL that the node has given up, renamed to {@code
- * lost-LOSSID-NAME}. A directory keeps the files of one loss only, and none if the disk is full.
+ * lost-LOSSID-NAME}. A directory keeps the files of one loss only.
  */
 final class SetAsideFiles {
   private static final Pattern NAME = Pattern.compile("lost-[a-z0-9]+-(log|snapshot)-[0-9]+");

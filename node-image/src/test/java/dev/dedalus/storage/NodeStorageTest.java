@@ -12,6 +12,7 @@ import dev.dedalus.admin.health.StorageStatus.Loss;
 import dev.dedalus.admin.health.StorageStatus.State;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.storage.SimulatedNodeDisk.Undecided;
+import dev.dedalus.transport.DataState;
 import dev.dedalus.transport.WalPosition;
 import dev.dedalus.wal.InitialSnapshot;
 import dev.dedalus.wal.SimulatedDisk;
@@ -165,7 +166,30 @@ class NodeStorageTest {
     startWithRows(node);
     node.disk.limit(node.disk.names().stream().mapToLong(n -> node.disk.bytes(n).length).sum());
     assertEquals(Set.of(1L, 2L), node.start());
+    node.storage().retryPostponed();
     assertNull(node.guard().position());
+
+    node.disk.limit(Long.MAX_VALUE);
+    node.storage().retryPostponed();
+    long run = node.insert(3).run();
+    assertEquals(run, StorageFile.read(node.disk).history().orElseThrow().runs().getLast().id());
+  }
+
+  @Test
+  void fullDiskKeepsTheOldFilesUntilAPeerHasTheData() throws IOException {
+    RecoverySources peer = new RecoverySources(List.of("store-1-0"), 1);
+    SimulatedNodeDisk recovering =
+        new SimulatedNodeDisk(
+            new StorageRole(true, Set.of(), Set.of(), Set.of(), List.of(peer)), 1);
+    startWithRows(recovering);
+    recovering.disk.truncate(SEGMENT, 1024);
+    recovering.start();
+    NodeStorage storage = recovering.storage();
+    assertFalse(storage.freeSpace());
+    assertEquals(1, setAside(recovering).size());
+
+    storage.continueSearch(storage.search().with("store-1-0", DataState.READY));
+    assertTrue(storage.freeSpace());
   }
 
   @Test
