@@ -1,5 +1,6 @@
 package dev.dedalus.transport;
 
+import dev.dedalus.admin.transfer.PortReservation;
 import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.process.ListenAddress;
@@ -15,10 +16,12 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +75,9 @@ final class Acceptor {
         new ServerBootstrap()
             .group(loop)
             .channel(NioServerSocketChannel.class)
+            .option(
+                NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT),
+                PortReservation.isExpected() ? true : null)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .childOption(ChannelOption.RECVBUF_ALLOCATOR, READ_BYTES)

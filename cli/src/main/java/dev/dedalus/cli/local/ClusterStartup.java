@@ -62,7 +62,8 @@ final class ClusterStartup {
   }
 
   /** Runs the start; returns what each process has announced, by name. */
-  SortedMap<String, PortAnnouncement> run() throws LocalClusterException, IOException {
+  SortedMap<String, PortAnnouncement> run(ReservedPorts reserved)
+      throws LocalClusterException, IOException {
     directory.writeDeployment(options.data().orElseGet(directory::data));
     Optional<MigrationSource> migration = options.takeover();
     if (migration.isPresent()) {
@@ -72,6 +73,9 @@ final class ClusterStartup {
       start(name -> true);
     }
     SortedMap<String, PortAnnouncement> announcements = awaitAnnouncements();
+    for (PortAnnouncement process : announcements.values()) {
+      reserved.add(process, options.clientAddress());
+    }
     recordStarts(announcements.values());
     SortedMap<String, String> addresses = new TreeMap<>();
     announcements.forEach(

@@ -1,5 +1,6 @@
 package dev.dedalus.cli.local;
 
+import dev.dedalus.admin.transfer.PortReservation;
 import dev.dedalus.admin.transfer.QueryPort;
 import dev.dedalus.process.JitCompilers;
 import dev.dedalus.process.ListenAddress;
@@ -140,6 +141,7 @@ final class JavaCommand {
     command.add("-D" + AddressFile.SECONDS_MAX + "=" + ADDRESSES_SECONDS_MAX);
     command.add("-D" + JitCompilers.WARM_UP_PROPERTY + "=" + warmsUp);
     command.add("-D" + QueryPort.PROPERTY + "=0");
+    command.add("-D" + PortReservation.PROPERTY + "=" + PortReservation.IS_SUPPORTED);
     command.add(ListenAddress.INTERNAL.jvmOption(InetAddress.getLoopbackAddress()));
     command.add(ListenAddress.CLIENTS.jvmOption(clientAddress));
     command.add("-cp");

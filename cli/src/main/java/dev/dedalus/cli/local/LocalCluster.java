@@ -32,6 +32,7 @@ public final class LocalCluster implements AutoCloseable {
   private final LocalOptions options;
   private final ProcessCommand command;
   private final SortedMap<String, ChildProcess> children = new ConcurrentSkipListMap<>();
+  private final ReservedPorts ports = new ReservedPorts();
   private final List<NodeFailure> failures = new ArrayList<>();
   private final ScheduledExecutorService scheduler =
       Executors.newSingleThreadScheduledExecutor(
@@ -147,7 +148,7 @@ public final class LocalCluster implements AutoCloseable {
 
   private void run(ClusterListener listener) throws LocalClusterException, IOException {
     Runtime.getRuntime().addShutdownHook(shutdownHook);
-    announcements = new ClusterStartup(options, directory, command, listener, children).run();
+    announcements = new ClusterStartup(options, directory, command, listener, children).run(ports);
     for (ProcessSpec spec : options.processes()) {
       PortAnnouncement announcement =
           Optional.ofNullable(announcements.get(spec.name())).orElseThrow();
@@ -204,7 +205,7 @@ public final class LocalCluster implements AutoCloseable {
     List<String> routers = options.routers();
     boolean interrupted = stop(child -> routers.contains(child.name()), ChildProcess::drain);
     interrupted |= stop(child -> true, ChildProcess::stop);
-    try {
+    try (ports) {
       directory.delete();
     } catch (IOException e) {
       System.err.println(

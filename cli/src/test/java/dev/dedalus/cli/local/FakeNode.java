@@ -1,11 +1,14 @@
 package dev.dedalus.cli.local;
 
+import dev.dedalus.admin.transfer.PortReservation;
 import dev.dedalus.process.PortAnnouncement;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.StandardSocketOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +38,9 @@ public final class FakeNode {
             : "HTTP/1.1 200 OK\r\n\r\n";
     int before = given.indexOf("--health-port");
     int wanted = before < 0 ? 0 : Integer.parseInt(given.get(before + 1));
-    try (ServerSocket health = new ServerSocket(wanted, 50, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket health = new ServerSocket()) {
+      health.setOption(StandardSocketOptions.SO_REUSEPORT, PortReservation.isExpected());
+      health.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted));
       int port = health.getLocalPort();
       System.out.println(
           new PortAnnouncement(name, port, port, OptionalInt.of(port), OptionalInt.empty())

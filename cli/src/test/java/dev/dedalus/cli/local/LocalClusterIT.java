@@ -3,15 +3,19 @@ package dev.dedalus.cli.local;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.health.Readiness;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +29,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
@@ -90,6 +96,21 @@ class LocalClusterIT {
     assertTrue(handles.stream().noneMatch(ProcessHandle::isAlive));
     assertFalse(Files.exists(directory));
     assertEquals(List.of(), List.copyOf(failures));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void thePortOfADeadProcessStaysReservedUntilTheEnd() throws Exception {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    int port;
+    try (LocalCluster cluster = LocalCluster.start(options(node("a-0-0")), listener)) {
+      port = cluster.processes().firstEntry().getValue().port();
+      assertTrue(cluster.handle("a-0-0").destroyForcibly());
+      assertNotNull(failures.poll(30, TimeUnit.SECONDS));
+      assertThrows(BindException.class, () -> new ServerSocket(port, 1, loopback));
+      assertThrows(ConnectException.class, () -> new Socket(loopback, port));
+    }
+    new ServerSocket(port, 1, loopback).close();
   }
 
   @Test

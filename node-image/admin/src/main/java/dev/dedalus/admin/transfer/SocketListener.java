@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.StandardSocketOptions;
 
 /** A listening TCP socket. */
 record SocketListener(ServerSocket socket, Wrapper wrapper) implements Listener {
@@ -22,6 +23,9 @@ record SocketListener(ServerSocket socket, Wrapper wrapper) implements Listener 
     ServerSocket socket = new ServerSocket();
     try {
       socket.setReuseAddress(true);
+      if (PortReservation.isExpected()) {
+        socket.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+      }
       socket.bind(address);
     } catch (IOException inUse) {
       socket.close();
