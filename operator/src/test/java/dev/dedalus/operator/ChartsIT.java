@@ -2,10 +2,12 @@ package dev.dedalus.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import dev.dedalus.testcluster.TestClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,22 +35,43 @@ class ChartsIT {
   }
 
   @Test
-  void releasesOfOneNameWorkInTwoNamespaces() {
+  void releasesOfOneNameWorkInTwoNamespacesUnlessTheyWatchTheSame() {
     new OperatorFixture(cluster, "charts").close(); // installs the CRDs, for the short name "ded"
-    for (String team : List.of("team-one", "team-two")) {
-      cluster.helm(
-          "install",
-          "dedalus-operator",
-          CHART.toString(),
-          "--create-namespace",
-          "--namespace=" + team);
-    }
-    for (String team : List.of("team-one", "team-two")) {
+    List<String> teams = List.of("team-one", "team-two");
+    teams.forEach(team -> cluster.kubectl("create", "namespace", team));
+    install("team-one", "null");
+    assertRefused("only-one-dedalus-operator", "team-two", "null");
+    install("team-one", "{team-one}");
+    assertRefused("only-one-dedalus-operator", "team-two", "{team-one}");
+    assertRefused("team-one/dedalus-operator already watches", "team-two", "null");
+
+    install("team-two", "{team-two}");
+    for (String team : teams) {
       String account = "--as=system:serviceaccount:" + team + ":dedalus-operator";
-      assertEquals("yes", cluster.kubectl("auth", "can-i", "list", "ded", account).strip());
+      assertEquals(
+          "yes", cluster.kubectl("auth", "can-i", "list", "ded", "-n", team, account).strip());
       cluster.helm("uninstall", "dedalus-operator", "--namespace=" + team);
-      cluster.kubectl("delete", "namespace", team);
     }
+    install("team-one", "{team-one}");
+    install("team-one", "null");
+    cluster.helm("uninstall", "dedalus-operator", "--namespace=team-one");
+    teams.forEach(team -> cluster.kubectl("delete", "namespace", team));
+  }
+
+  private void install(String team, String watched) {
+    cluster.helm(
+        "upgrade",
+        "--install",
+        "dedalus-operator",
+        CHART.toString(),
+        "--namespace=" + team,
+        "--set=watchNamespaces=" + watched);
+  }
+
+  private void assertRefused(String cause, String team, String watched) {
+    String message =
+        assertThrows(TestClusterException.class, () -> install(team, watched)).toString();
+    assertTrue(message.contains(cause), message);
   }
 
   /** Flux gives such versions to charts from an OCIRepository. The second is cut after its dot. */
