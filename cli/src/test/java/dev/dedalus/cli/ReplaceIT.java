@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -27,6 +26,8 @@ class ReplaceIT {
   private static final String NAMESPACE = "replace";
   private static final String SAMPLE = "../crds/samples/quorum-write.yaml";
   private static final String NAME = "quorum-write";
+  private static final String READY =
+      "{\"conditions\": [{\"type\": \"Ready\", \"status\": \"%s\"}]}";
 
   private final TestCluster cluster;
 
@@ -37,30 +38,20 @@ class ReplaceIT {
   }
 
   @Test
-  void onlyANodeThatCanRecoverLosesItsClaimAndPod() throws Exception {
+  void aNodeThatCannotRecoverKeepsItsClaimAndPod() throws Exception {
     createProtocol();
-    createNode(0, "old", "True");
-    createNode(1, "old", "False");
-    createNode(2, "old", "True");
+    createNode(0, "True");
+    createNode(1, "False");
+    createNode(2, "True");
     String all = objects();
 
     assertRefused("has no node router-0", "router-0");
     assertRefused("first recover replica-1-0", "replica-0-0", "--allow-ready");
-    assertEquals(
-        "quorum-write: would delete the claim old-1 and the pod p-replica-1-0\n",
-        replace("replica-1-0", "--dry-run").out());
+    // No process runs in these pods, as on a host that has just died.
+    assertRefused("first recover replica-0-0, replica-2-0", "p-replica-1-0");
     assertEquals(all, objects());
 
-    CompletableFuture<Outcome> replaced =
-        CompletableFuture.supplyAsync(() -> replace("p-replica-1-0"), Thread.ofPlatform()::start);
-    kubectl("wait", "--for=delete", "pod/p-replica-1-0", "pvc/old-1", "--timeout=120s");
-    createNode(1, "new", "True");
-    assertEquals(0, replaced.get().status(), replaced.get().errors());
-    assertTrue(replaced.get().out().endsWith("p-replica-1-0 has recovered on a new volume\n"));
-    assertEquals(
-        List.of("p-replica-0-0", "p-replica-1-0", "p-replica-2-0", "new-1", "old-0", "old-2"),
-        List.of(objects().split(" ")));
-
+    patchStatus("pod/p-replica-1-0", READY.formatted("True"));
     assertRefused("add --allow-ready", "replica-1-0");
     // A finalizer keeps the claim, as a running pod would, and its pod is still ready.
     kubectl(
@@ -112,14 +103,14 @@ class ReplaceIT {
         "--from-literal=addresses.json=" + addresses);
   }
 
-  private void createNode(int replica, String claim, String ready) throws IOException {
+  private void createNode(int replica, String ready) throws IOException {
     Path manifest = directory.resolve("node.yaml");
     Files.writeString(
         manifest,
         """
         apiVersion: v1
         kind: PersistentVolumeClaim
-        metadata: {name: %2$s-%1$s, labels: {dedalus.dev/protocol: quorum-write}}
+        metadata: {name: old-%1$s, labels: {dedalus.dev/protocol: quorum-write}}
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
         ---
         apiVersion: v1
@@ -128,13 +119,11 @@ class ReplaceIT {
         spec:
           serviceAccountName: node
           containers: [{name: node, image: unused}]
-          volumes: [{name: data, persistentVolumeClaim: {claimName: %2$s-%1$s}}]
+          volumes: [{name: data, persistentVolumeClaim: {claimName: old-%1$s}}]
         """
-            .formatted(replica, claim));
+            .formatted(replica));
     kubectl("create", "--filename", manifest.toString());
-    patchStatus(
-        "pod/p-replica-" + replica + "-0",
-        "{\"conditions\": [{\"type\": \"Ready\", \"status\": \"" + ready + "\"}]}");
+    patchStatus("pod/p-replica-" + replica + "-0", READY.formatted(ready));
   }
 
   private void patchStatus(String object, String status) {

@@ -1,5 +1,6 @@
 package dev.dedalus.cli.kubectl;
 
+import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
@@ -44,8 +45,7 @@ import picocli.CommandLine.Parameters;
           + " this, even with --dry-run, it briefly pauses the other nodes, which write a snapshot"
           + " as for a backup.",
       "",
-      "Warning: Run one replacement at a time. The check relies on the readiness of pods, and"
-          + " Kubernetes notices a dead host only after about a minute.",
+      "A ready pod that does not respond counts as down. Run one replacement at a time.",
       "",
       "Exits with status 1 and deletes nothing if the node could not recover.",
       "Exits with status 3 if the new pod is not ready in time."
@@ -102,10 +102,12 @@ final class ReplaceCommand implements Callable<Integer> {
         throw CommandException.input(
             podName + " is ready; to delete its volume nevertheless, add --allow-ready");
       }
-      // This check comes last, because it makes the other nodes pause and write a snapshot.
-      List<String> running =
+      List<String> ready =
           names.stream().filter(other -> pods.isUp(podNames.getOrDefault(other, ""))).toList();
-      Replacement.requireNoLogGap(placement, node, connected.transferPorts(active, running));
+      Map<String, Endpoint> ports = connected.transferPorts(active, ready);
+      Replacement.requireRecoverable(placement, node, other -> Replacement.responds(other, ports));
+      // This check comes last, because it makes the other nodes pause and write a snapshot.
+      Replacement.requireNoLogGap(placement, node, ports);
       replace(connected, pods, podName);
       return ExitStatus.DONE;
     }

@@ -3,6 +3,7 @@ package dev.dedalus.cli.kubectl;
 import dev.dedalus.admin.backup.LogCoverage;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.SnapshotClient;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.crds.status.Condition;
 import dev.dedalus.crds.status.ConditionType;
@@ -106,6 +107,22 @@ final class Replacement {
                       : "; first recover "
                           + names
                           + ", or see docs/operate/failures.md#loss-of-a-quorum"));
+    }
+  }
+
+  /** Asks a node itself, because the pods of a dead host stay ready for about a minute. */
+  static boolean responds(PhysicalNode node, Map<String, Endpoint> ports) {
+    Endpoint port = ports.get(node.name());
+    if (port == null) {
+      return false;
+    }
+    try {
+      // The ping limits the wait for a frozen process, and only the greeting needs an answer.
+      SnapshotClient.ping(node.name(), port);
+      SnapshotClient.connect(node.name(), port).close();
+      return true;
+    } catch (IOException silent) {
+      return false;
     }
   }
 
