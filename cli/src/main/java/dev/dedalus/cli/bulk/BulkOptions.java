@@ -78,6 +78,12 @@ public final class BulkOptions {
           "What to do with earlier rows whose outcome can no longer be learned: stop (default), skip or resend.")
   private BulkLoad.Uncertain uncertain = BulkLoad.Uncertain.stop;
 
+  @Option(
+      names = "--assume-same-data",
+      description =
+          "Resume although the progress file or the router names no deployment, as in release 0.5.")
+  private boolean assumesSameData;
+
   /** The other arguments of the command, and its environment. */
   public record Invocation(
       Destination destination,
@@ -138,7 +144,7 @@ public final class BulkOptions {
               session.high(),
               session.low());
       if (earlier.isPresent()) {
-        requireDeployment(earlier.get(), link, call.terminal());
+        requireDeployment(earlier.get(), link);
         resume(earlier.get(), identity, summary.rows(), call.terminal());
       }
       Progress before = earlier.orElse(Progress.start(identity, link.deployment()));
@@ -189,8 +195,7 @@ public final class BulkOptions {
     return orderKey.or(details::shardKey).stream().mapToInt(names::indexOf).findFirst();
   }
 
-  private void requireDeployment(Progress earlier, Link link, Terminal terminal)
-      throws CommandException {
+  private void requireDeployment(Progress earlier, Link link) throws CommandException {
     if (earlier.isForOtherThan(link.deployment())) {
       throw CommandException.input(
           "an earlier command has sent rows of "
@@ -198,13 +203,11 @@ public final class BulkOptions {
               + " to another deployment, which has other data; to send all rows to this one, delete "
               + progressPath());
     }
-    if (earlier.deployment() == null || link.deployment().isEmpty()) {
-      terminal
-          .errors()
-          .println(
-              "warning: the router or "
-                  + progressPath()
-                  + " names no deployment, so the earlier rows may have gone to other data of the same name");
+    if ((earlier.deployment() == null || link.deployment().isEmpty()) && !assumesSameData) {
+      throw CommandException.input(
+          ("the router or %1$s names no deployment, so the earlier rows may have gone to other data."
+                  + " If this protocol has them, add --assume-same-data; otherwise delete %1$s")
+              .formatted(progressPath()));
     }
   }
 

@@ -4,6 +4,7 @@ import static dev.dedalus.cli.process.Developed.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.dedalus.cli.Golden;
 import dev.dedalus.cli.Outcome;
 import dev.dedalus.cli.bulk.BulkOptions;
 import dev.dedalus.cli.bulk.Destination;
@@ -43,6 +44,7 @@ class BulkLoadIT {
       resumes(dev);
       asksAboutOldRows(dev);
       exportsWhatItCanLoad(dev);
+      asksAboutAProgressFileOfVersion1(dev);
       refusesTheProgressOfOtherData(dev);
     }
   }
@@ -120,6 +122,16 @@ class BulkLoadIT {
     assertEquals("", dev.run("query", "people", query, "--output", "json"));
     dev.run("call", "people", "add", "--from", file("export.csv", csv));
     assertEquals(json, dev.run("query", "people", query, "--output", "json"));
+  }
+
+  private void asksAboutAProgressFileOfVersion1(Developed dev) throws IOException {
+    String file = file("old.csv", "email,name,zip\na,b,1");
+    Files.copy(Golden.FOLDER.resolve("bulk/version-1.progress"), Path.of(file + ".progress"));
+    assertContains(
+        "add --assume-same-data", dev.api().call("people", "add", "--from", file).errors());
+    // The next check compares the protocols' names.
+    assertContains(
+        "to users", dev.api().call("people", "add", "--from", file, "--assume-same-data").errors());
   }
 
   private void refusesTheProgressOfOtherData(Developed dev) throws IOException {
