@@ -27,8 +27,9 @@ final class LibraryChange {
 
   /**
    * Whether the program differs from that of a plan because of the library, and shows no edit. Two
-   * kinds of edit go unnoticed if they come together with a new revision: a deleted statement, and
-   * a changed rule of a service, for which each revision generates other rules.
+   * kinds of edit go unnoticed if they come together with a new revision: a statement that is
+   * deleted beside those of the library, and a changed rule of a service, for which each revision
+   * generates other rules.
    */
   static boolean explains(Plan stored, Inputs inputs) {
     ParsedProgram before = stored.program().source();
@@ -47,7 +48,18 @@ final class LibraryChange {
       edits = edits.filter(statement -> isNewTable(statement, before));
     }
     return added.stream().anyMatch(statement -> LibraryUse.isInLibrary(statement.span()))
-        && edits.findAny().isEmpty();
+        && edits.findAny().isEmpty()
+        && !hasLostStatements(before, after);
+  }
+
+  /** Whether a component that includes nothing of the library has become shorter. */
+  private static boolean hasLostStatements(ParsedProgram before, ParsedProgram after) {
+    return after.declarations(Declaration.Component.class).stream()
+        .filter(now -> now.body().stream().noneMatch(one -> LibraryUse.isInLibrary(one.span())))
+        .anyMatch(now ->
+            before.declarations(Declaration.Component.class).stream()
+                .anyMatch(
+                    old -> old.name().equals(now.name()) && old.body().size() > now.body().size()));
   }
 
   private static boolean isNewTable(Declaration statement, ParsedProgram before) {

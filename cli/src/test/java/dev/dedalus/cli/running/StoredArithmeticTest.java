@@ -47,6 +47,18 @@ class StoredArithmeticTest {
   }
 
   @Test
+  void aDeletedRuleIsAnEditEvenIfTheLibraryHasChanged() {
+    String own = "q::vote(1, 1) :- self(_). q::needed(1) :- self(_).";
+    String text = TEXT + "component d { " + own + " }";
+    String upgraded = TEXT + "component d { include \"lib/quorum.ded\" as q; " + own + " }";
+    Inputs old =
+        inputs(text.replace("ask(c, id). }", "ask(c, id). answer@c(id, 0) :~ ask(c, id). }"), 1);
+
+    assertEquals(ArithmeticMode.WRAPPING, next(inputs(text, 1).wrapping(), inputs(upgraded, 1)));
+    assertEquals(ArithmeticMode.CHECKED, next(old.wrapping(), inputs(upgraded, 1)));
+  }
+
+  @Test
   void onlyAnUnchangedProgramKeepsWrapping() {
     Inputs inputs = inputs(TEXT, 1);
     Inputs old = inputs.wrapping();
