@@ -14,14 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,8 +28,16 @@ import org.junit.jupiter.api.io.TempDir;
  * One router admits all variants and serves them in turns, so they share its compiled code.
  */
 class AccessBenchmark {
-  private static final int WARM_UP_ROUNDS = 6;
-  private static final int ROUNDS = Integer.getInteger("rounds", 21);
+  private static final int WARM_UP_ROUNDS = 15;
+
+  /** The host's speed varies by a tenth within seconds, so the turns are short and many. */
+  private static final int ROUNDS = Integer.getInteger("rounds", 120);
+
+  private static final int TLS_ROUNDS = 4;
+
+  /** A turn with TLS is long, so that its handshakes do not count. */
+  private static final int TLS_SECONDS = 8;
+
   private static final Pattern REQUESTS = Pattern.compile("([0-9]+) requests in");
   private static final String SCRIPT =
       """
@@ -54,38 +60,40 @@ class AccessBenchmark {
   @Test
   void theTokenAddsAtMostThreePercent() throws Exception {
     Files.writeString(files.resolve("get.lua"), SCRIPT);
-    Map<Variant, List<Double>> micros = new EnumMap<>(Variant.class);
     try (Running store = start()) {
-      for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
-        for (int turn = 0; turn < Variant.values().length; turn++) {
-          Variant variant = Variant.values()[Math.floorMod(round + turn, Variant.values().length)];
-          double measured = cpuMicrosPerCall(store, variant);
-          if (round >= 0) {
-            micros.computeIfAbsent(variant, _ -> new ArrayList<>()).add(measured);
-          }
-        }
+      var _ = ratio(store, Variant.TOKEN_AND_TLS, 2, TLS_SECONDS);
+      var _ = ratio(store, Variant.TOKEN, WARM_UP_ROUNDS, 1);
+      Ratio ofToken = ratio(store, Variant.TOKEN, ROUNDS, 1);
+      System.out.println("token: " + ofToken);
+      System.out.println(
+          "token and TLS: " + ratio(store, Variant.TOKEN_AND_TLS, TLS_ROUNDS, TLS_SECONDS));
+      Targets.check(ofToken.mean() <= 1.03, "the token raises a router's CPU time by " + ofToken);
+    }
+  }
+
+  /** The geometric mean of the rounds' ratios to anonymous calls, with its standard error. */
+  private record Ratio(double mean, double error, double anonymousMicros) {
+    @Override
+    public String toString() {
+      return String.format(Locale.ROOT, "%.3f +- %.3f times %.1f us", mean, error, anonymousMicros);
+    }
+  }
+
+  private Ratio ratio(Running store, Variant variant, int rounds, int seconds) throws Exception {
+    double[] logs = new double[rounds];
+    double anonymous = 0;
+    for (int round = 0; round < rounds; round++) {
+      List<Variant> turns = List.of(Variant.ANONYMOUS, variant);
+      for (Variant turn : round % 2 == 0 ? turns : turns.reversed()) {
+        double micros = cpuMicrosPerCall(store, turn, seconds);
+        logs[round] += Math.log(turn == variant ? micros : 1 / micros);
+        anonymous += turn == variant ? 0 : micros / rounds;
       }
     }
-    micros.forEach((variant, all) ->
-        System.out.printf(
-            Locale.ROOT,
-            "%-14s %6.2f us per call, ratio %.3f%n",
-            variant,
-            median(all),
-            ratio(micros, variant)));
-    double ratio = ratio(micros, Variant.TOKEN);
-    Targets.check(ratio <= 1.03, "the token raises a router's CPU time by the factor " + ratio);
-  }
-
-  /** The median of the rounds' ratios to anonymous calls, because a host's speed drifts. */
-  private static double ratio(Map<Variant, List<Double>> micros, Variant variant) {
-    List<Double> own = micros.getOrDefault(variant, List.of());
-    List<Double> base = micros.getOrDefault(Variant.ANONYMOUS, List.of());
-    return median(IntStream.range(0, ROUNDS).mapToObj(i -> own.get(i) / base.get(i)).toList());
-  }
-
-  private static double median(List<Double> values) {
-    return values.stream().sorted().toList().get(values.size() / 2);
+    double mean = Arrays.stream(logs).average().orElseThrow();
+    double squares = Arrays.stream(logs).map(log -> (log - mean) * (log - mean)).sum();
+    return new Ratio(
+        Math.exp(mean), Math.exp(mean) * Math.sqrt(squares / (rounds - 1) / rounds), anonymous);
   }
 
   private Running start() throws IOException {
@@ -103,8 +111,8 @@ class AccessBenchmark {
     return Running.of(CliProcess.startOtherBuildIn(CliProcess.ROOT, temporary, command), temporary);
   }
 
-  private double cpuMicrosPerCall(Running store, Variant variant) throws Exception {
-    List<String> wrk = new ArrayList<>(List.of("wrk", "-t1", "-c64", "-d3s"));
+  private double cpuMicrosPerCall(Running store, Variant variant, int seconds) throws Exception {
+    List<String> wrk = new ArrayList<>(List.of("wrk", "-t1", "-c64", "-d" + seconds + "s"));
     wrk.add("-s" + files.resolve("get.lua"));
     if (variant != Variant.ANONYMOUS) {
       wrk.add("-HAuthorization: Bearer " + token);

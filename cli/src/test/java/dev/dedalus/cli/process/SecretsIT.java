@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A local run with a key from a file, through a restart, a backup and a restore. */
+@Tag("slow-storage")
 @Timeout(300)
 class SecretsIT {
   private static final String KEY = "the first key, of 32 characters.";
