@@ -53,7 +53,7 @@ spec:
             spec:
               properties:
                 approved:
-                  description: "Whether a user has approved the plan. Approval matters only if the protocol has `spec.plan.approval: Manual`. Set this field with `kubectl dedalus approve`. Only a plan in the state `Proposed` can be approved, and an approval cannot be withdrawn."
+                  description: "Whether a user has approved the plan. Approval matters with `spec.plan.approval: Manual`, and for a change of rules that could make replicas diverge. Set this field with `kubectl dedalus approve`. Only a plan in the state `Proposed` can be approved, and an approval cannot be withdrawn."
                   type: boolean
                 move:
                   description: "The ID of the live migration that transfers state to this plan, as 12 hexadecimal digits. A plan that replaces another without a migration and starts on new volumes has an ID that begins with `new`. Otherwise the field is absent."
@@ -244,7 +244,7 @@ spec:
                         unpositioned:
                           additionalProperties:
                             type: string
-                          description: A hash of the rules of each component that has several durable instances and declares no log position. The operator warns if these rules change.
+                          description: A hash of the rules of each component that has several durable instances and declares no log position. A change of these rules needs approval.
                           type: object
                       type: object
                     routerLoadMicrosPerRequest:

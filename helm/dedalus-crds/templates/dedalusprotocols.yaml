@@ -1328,7 +1328,7 @@ spec:
                         pattern: ^(?:True|False|Unknown)$
                         type: string
                       type:
-                        description: "The type of the condition: `Ready`, `Reconciling`, `Stalled`, `PlanAccepted`, `Degraded` or `Paused`."
+                        description: "The type of the condition, such as `Ready`, `Reconciling`, `Stalled` or `Degraded`."
                         maxLength: 316
                         type: string
                     required:
@@ -1526,7 +1526,7 @@ spec:
                   description: The number of shards of the active plan. It is 1 unless the program declares `sharded by`. It never falls while the protocol keeps its data.
                   type: integer
                 tls:
-                  description: "The state of the certificates, and what clients need to connect. The field is absent if the protocol uses neither TLS nor access rules."
+                  description: "The state of the certificates, and what clients need to connect."
                   properties:
                     audience:
                       description: The audience that callers' ServiceAccount tokens must have. The field is absent without `spec.access.rules`.

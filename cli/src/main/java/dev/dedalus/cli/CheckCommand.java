@@ -38,8 +38,8 @@ import picocli.CommandLine.Parameters;
       "For a program with `sharded by`, the command also tests that its keys are independent,"
           + " or proves it for a replicated component;"
           + " see docs/write/testing.md. The text output also says if a small edit may let a"
-          + " component run on more nodes, which 'dedalus tune' shows, and if a manifest is open"
-          + " to every pod of a cluster. These two notes affect neither the JSON output nor the exit"
+          + " component run on more nodes, which 'dedalus tune' shows, and if a manifest admits"
+          + " anonymous clients. These two notes affect neither the JSON output nor the exit"
           + " status.",
       "",
       "Exits with status 1 if there is an error. Warnings do not affect the exit status."

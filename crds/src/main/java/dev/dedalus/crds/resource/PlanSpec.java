@@ -48,8 +48,8 @@ public record PlanSpec(
         @Size(max = 12)
         String move,
     @JsonPropertyDescription(
-            "Whether a user has approved the plan. Approval matters only if the protocol has"
-                + " `spec.plan.approval: Manual`. Set this field with `kubectl dedalus approve`."
+            "Whether a user has approved the plan. Approval matters with `spec.plan.approval:"
+                + " Manual`, and for a change of rules that could make replicas diverge. Set this field with `kubectl dedalus approve`."
                 + " Only a plan in the state `Proposed` can be approved, and an approval cannot be"
                 + " withdrawn.")
         @Nullable Boolean approved) {

@@ -17,7 +17,7 @@ public record PlannedReplication(
         List<String> consensus,
     @JsonPropertyDescription(
             "A hash of the rules of each component that has several durable instances and declares"
-                + " no log position. The operator warns if these rules change.")
+                + " no log position. A change of these rules needs approval.")
         Map<String, String> unpositioned) {
   @SuppressWarnings("NullAway") // an absent field is null
   public PlannedReplication {

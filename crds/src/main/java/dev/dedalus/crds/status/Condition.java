@@ -13,8 +13,7 @@ import io.fabric8.generator.annotation.Size;
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Condition(
     @JsonPropertyDescription(
-            "The type of the condition: `Ready`, `Reconciling`, `Stalled`, `PlanAccepted`,"
-                + " `Degraded` or `Paused`.")
+            "The type of the condition, such as `Ready`, `Reconciling`, `Stalled` or `Degraded`.")
         @Required
         @Size(max = 316)
         String type,

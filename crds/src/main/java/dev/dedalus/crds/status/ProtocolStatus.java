@@ -82,9 +82,7 @@ public record ProtocolStatus(
             "The number of shards of the active plan. It is 1 unless the program declares `sharded"
                 + " by`. It never falls while the protocol keeps its data.")
         @Nullable Integer shards,
-    @JsonPropertyDescription(
-            "The state of the certificates, and what clients need to connect. The field is absent"
-                + " if the protocol uses neither TLS nor access rules.")
+    @JsonPropertyDescription("The state of the certificates, and what clients need to connect.")
         @Nullable TlsSummary tls,
     @JsonPropertyDescription(
             "The results of scheduled backups. The field is absent without `spec.backup`.")

@@ -20,7 +20,7 @@ import java.util.Set;
 /**
  * Keeps a watermark that only {@code forget} reads for each stripe of the numbers, so that the
  * stripe can be a partition key. Unlike the rewrite {@code watermark-partitioning}, this edit does
- * not prove that all stripes advance, or that the bound cannot wrap.
+ * not prove that all stripes advance.
  *
  * <pre>
  * top(n) :- put(n).                          top(n, n % 64) :- put(n).
@@ -78,9 +78,7 @@ record StripedWatermark(Declaration.Table table, int valueColumn) {
     Change change =
         new Change(
             "keep `%s` for each of %d stripes".formatted(table.name(), STRIPES),
-            List.of(
-                "A stripe keeps its rows until it gets a later number itself.",
-                "A number near the least integer can wrap the bound, and delete the rows of its stripe."),
+            List.of("A stripe keeps its rows until it gets a later number itself."),
             List.of());
     return isRead ? edit.with(whole, change) : Optional.empty();
   }
