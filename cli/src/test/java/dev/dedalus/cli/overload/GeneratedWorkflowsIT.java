@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -38,6 +39,9 @@ class GeneratedWorkflowsIT {
 
   /** Whether a drop ends a loop depends on where its messages are, so a correction follows. */
   private static final int DROPS_BEFORE_CORRECTION = 2;
+
+  /** A drop counts a batch before it is applied, and may omit one whose receipt is lost. */
+  private static final int DROP_ERROR_MAX = 4_096;
 
   @TestFactory
   Stream<DynamicTest> workflowsEndOrStallUntilTheirRepair() {
@@ -67,13 +71,13 @@ class GeneratedWorkflowsIT {
                 Request.of("store", "key", key, "text", RequestGenerator.text(key, 900_000)));
           }
           int acknowledged = start(service, workflow, FIRST_STARTER);
-          awaitProgress(service);
+          awaitProgress(service, workflow);
           service.restart(List.of(RequestGenerator.oneOf(random, service.pods())));
           acknowledged += start(service, workflow, FIRST_STARTER + STARTS);
-          awaitProgress(service);
+          awaitProgress(service, workflow);
           service.migrate(workflow.manifest().withShards(4));
-          long dropped = repairUntilQuiet(service, workflow, random);
-          requireAllMessages(service, acknowledged, dropped);
+          repairUntilQuiet(service, workflow, random);
+          requireAllMessages(service, acknowledged);
         });
   }
 
@@ -96,70 +100,86 @@ class GeneratedWorkflowsIT {
     return outcomes.getOrDefault("200", 0);
   }
 
-  private static void awaitProgress(Deployment service) {
+  private static void awaitProgress(Deployment service, RandomWorkflow workflow) {
     long delivered = service.gauge("dedalus_messages_delivered_total");
     service.await(
         "deliveries",
         PATIENCE,
         () ->
             service.gauge("dedalus_messages_delivered_total") > delivered + 2_000
-                || hasStopped(service));
+                || hasStopped(service, workflow));
   }
 
-  private static JsonNode totals(Deployment service) {
-    return service.askUntilServed(Request.of("totals")).json().required("fields");
+  private static JsonNode totals(Deployment service, int channel) {
+    return service.askUntilServed(Request.of("totals", "on", channel)).json().required("fields");
   }
 
-  private static boolean hasStopped(Deployment service) {
-    return service.gauge("dedalus_messages_stalled") > 0 || isQuiet(service, 0);
+  private static boolean hasStopped(Deployment service, RandomWorkflow workflow) {
+    return service.gauge("dedalus_messages_stalled") > 0 || isQuiet(service, workflow, Map.of());
   }
 
   /** Whether no timer is left, and each message has been received, has failed or was dropped. */
-  private static boolean isQuiet(Deployment service, long dropped) {
-    if (service.gauge("dedalus_messages_pending") > 0) {
-      return false;
-    }
-    JsonNode totals = totals(service);
-    return totals.required("timers").asLong() == 0
-        && totals.required("sent").asLong()
-            == totals.required("received").asLong()
-                + service.gauge("dedalus_dead_letters")
-                + dropped;
+  private static boolean isQuiet(
+      Deployment service, RandomWorkflow workflow, Map<String, Long> dropped) {
+    return service.gauge("dedalus_messages_pending") == 0
+        && totals(service, 0).required("timers").asLong() == 0
+        && missing(service, workflow).entrySet().stream()
+            .allMatch(one -> {
+              Long reported = dropped.get(one.getKey());
+              return reported == null
+                  ? one.getValue() == 0
+                  : one.getValue() >= 0 && Math.abs(one.getValue() - reported) <= DROP_ERROR_MAX;
+            });
   }
 
-  /** Returns the number of messages that the repairs have dropped. */
-  private static long repairUntilQuiet(
+  /** Returns the number of each channel's messages that are neither received nor dead. */
+  private static Map<String, Long> missing(Deployment service, RandomWorkflow workflow) {
+    Map<String, Long> missing = new TreeMap<>();
+    for (int channel = 0; channel < workflow.channels().size(); channel++) {
+      JsonNode totals = totals(service, channel);
+      missing.put(
+          "c" + channel, totals.required("sent").asLong() - totals.required("received").asLong());
+    }
+    for (String after = ""; ; ) {
+      JsonNode page = HttpConnection.get(service.address(), "/v1/dead-letters" + after).json();
+      JsonNode letters = page.path("letters");
+      letters.forEach(one -> missing.merge(one.required("channel").asText(), -1L, Long::sum));
+      JsonNode last =
+          letters.isEmpty() ? page.path("after") : letters.get(letters.size() - 1).path("id");
+      if (last.isMissingNode()) {
+        return missing;
+      }
+      after = "?after=" + last.asText();
+    }
+  }
+
+  private static void repairUntilQuiet(
       Deployment service, RandomWorkflow workflow, SplittableRandom random) throws Exception {
     boolean hasLoop = !workflow.corrected().equals(workflow);
     int dropsBeforeCorrection = random.nextBoolean() ? 0 : DROPS_BEFORE_CORRECTION;
-    long dropped = 0;
+    Map<String, Long> dropped = new TreeMap<>();
     for (int repairs = 0; repairs < REPAIRS_MAX; repairs++) {
-      long known = dropped;
       try {
         service.await(
             "an end or a stall",
             PATIENCE,
-            () -> !stalled(service).isEmpty() || isQuiet(service, known));
-      } catch (AssertionError late) {
-        throw new AssertionError(late.getMessage() + "; " + balance(service, known), late);
+            () -> !stalled(service).isEmpty() || isQuiet(service, workflow, dropped));
+      } finally {
+        System.out.printf("missing %s, dropped %s%n", missing(service, workflow), dropped);
       }
       List<String> stalled = stalled(service);
       if (stalled.isEmpty()) {
-        return dropped;
+        return;
       }
       System.out.printf(
           "%s stalled with %d messages%n", stalled, service.gauge("dedalus_messages_pending"));
       if (hasLoop && repairs == dropsBeforeCorrection) {
         service.migrate(workflow.corrected().manifest().withShards(4));
       } else {
-        dropped +=
-            service
-                .post("/v1/parked-messages/" + stalled.getFirst() + "/drop")
-                .json()
-                .required("dropped")
-                .asLong();
-        service.await(
-            "the end of the stall", PATIENCE, () -> !stalled(service).contains(stalled.getFirst()));
+        String channel = stalled.getFirst();
+        JsonNode result = service.post("/v1/parked-messages/" + channel + "/drop").json();
+        dropped.merge(channel, result.required("dropped").asLong(), Long::sum);
+        service.await("the end of the stall", PATIENCE, () -> !stalled(service).contains(channel));
       }
     }
     throw new AssertionError("the service still stalls after " + REPAIRS_MAX + " repairs");
@@ -177,14 +197,8 @@ class GeneratedWorkflowsIT {
         .toList();
   }
 
-  private static String balance(Deployment service, long dropped) {
-    return "%s, %d dead, %d dropped"
-        .formatted(totals(service), service.gauge("dedalus_dead_letters"), dropped);
-  }
-
-  private static void requireAllMessages(Deployment service, int acknowledged, long dropped) {
-    JsonNode totals = totals(service);
-    System.out.println(balance(service, dropped));
+  private static void requireAllMessages(Deployment service, int acknowledged) {
+    JsonNode totals = totals(service, 0);
     assertEquals(0, totals.required("disordered").asLong());
     assertTrue(totals.required("started").asLong() >= acknowledged, totals::toString);
     assertEquals(0, service.failedSteps());

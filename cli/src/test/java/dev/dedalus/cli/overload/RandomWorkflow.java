@@ -9,7 +9,8 @@ import java.util.SplittableRandom;
 /**
  * A random service whose requests and timers start messages. Each channel sends some messages on
  * one channel, which may close a loop, and its handler may fail for some keys. Every key counts
- * what it has sent and received, and the messages that were repeated or out of order.
+ * what it has sent and received on each channel, and the messages that were repeated or out of
+ * order.
  *
  * @param bodyBytes the size of each message
  */
@@ -62,7 +63,7 @@ record RandomWorkflow(List<Channel> channels, int bodyBytes) {
       declarations.append(
           "channel c%d(key: int, from: int, at: int, i: int, body: string) sharded by key;\n"
               .formatted(i));
-      rules.append("got(key, from, (at, i)) :- c%d{key, from, at, i}.\n".formatted(i));
+      rules.append("got(key, %1$d, from, (at, i)) :- c%1$d{key, from, at, i}.\n".formatted(i));
       if (one.width() > 0) {
         rules.append(sends("c%d{key, body}".formatted(i), one.next(), one.width()));
       }
@@ -80,32 +81,32 @@ record RandomWorkflow(List<Channel> channels, int bodyBytes) {
         request start(key: int, body: string) sharded by key -> done;
         request schedule(key: int, body: string) sharded by key -> done;
         request store(key: int, text: string) sharded by key -> done;
-        request totals() from all shards -> counted;
+        request totals(on: int) from all shards -> counted;
         reply done();
         reply counted(sum sent: int, sum received: int, sum disordered: int, sum started: int, sum timers: int);
         %s
         service server survives 1 {
           table data(key: int, text: string) key (key) sharded by key;
           table alarms(key: int, body: string, due: int) key (key) fires at due sharded by key;
-          table outgoing(key: int, n: int) key (key) sharded by key;
-          table incoming(key: int, n: int, disordered: int) key (key) sharded by key;
+          table outgoing(key: int, on: int, n: int) key (key, on) sharded by key;
+          table incoming(key: int, on: int, n: int, disordered: int) key (key, on) sharded by key;
           table latest(key: int, from: int, place: (int, int)) key (key, from) sharded by key;
           %s
           data{key, text} :+ store{key, text}.
           alarms{key, body, due: t + 500} :+ schedule{key, body}, key >= 1000000, now(t).
-          outgoing{key, n: n + w} :+ sends(key, w), outgoing{key, n else 0}.
-          disorder(key, 1) :- got(key, from, place), latest{key, from, place: last}, last >= place.
-          latest{key, from, place} :+ got(key, from, place).
-          incoming{key, n: n + 1, disordered: d + x} :+
-            got(key, _, _), incoming{key, n else 0, disordered: d else 0}, disorder(key, x else 0).
+          outgoing{key, on, n: n + w} :+ sends(key, on, w), outgoing{key, on, n else 0}.
+          disorder(key, 1) :- got(key, _, from, place), latest{key, from, place: last}, last >= place.
+          latest{key, from, place} :+ got(key, _, from, place).
+          incoming{key, on, n: n + 1, disordered: d + x} :+
+            got(key, on, _, _), incoming{key, on, n else 0, disordered: d else 0}, disorder(key, x else 0).
           done{} :~ start{}. done{} :~ schedule{}. done{} :~ store{}.
-          all_sent(sum(n; key)) :- outgoing{key, n}.
-          all_received(sum(n; key)) :- incoming{key, n}.
-          all_disordered(sum(d; key)) :- incoming{key, disordered: d}.
+          all_sent(on, sum(n; key)) :- outgoing{key, on, n}.
+          all_received(on, sum(n; key)) :- incoming{key, on, n}.
+          all_disordered(sum(d; key, on)) :- incoming{key, on, disordered: d}.
           all_started(count(key)) :- outgoing{key}, key >= 1000000.
           all_timers(count(key)) :- alarms{key}.
-          counted{sent, received, disordered, started, timers} :~ totals{},
-            all_sent(sent else 0), all_received(received else 0),
+          counted{sent, received, disordered, started, timers} :~ totals{on},
+            all_sent(on, sent else 0), all_received(on, received else 0),
             all_disordered(disordered else 0), all_started(started else 0), all_timers(timers else 0).
         }
         """
@@ -115,8 +116,8 @@ record RandomWorkflow(List<Channel> channels, int bodyBytes) {
   private static String sends(String trigger, int channel, int width) {
     return """
     c%d{key: (key * 7 + i) %% %d, from: key, at, i, body} :~ %s, i in 1..%d, revision(at).
-    sends(key, %d) :- %s.
+    sends(key, %d, %d) :- %s.
     """
-        .formatted(channel, KEYS, trigger, width, width, trigger.replace(", body}", "}"));
+        .formatted(channel, KEYS, trigger, width, channel, width, trigger.replace(", body}", "}"));
   }
 }
