@@ -2,6 +2,7 @@ package dev.dedalus.operator;
 
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.resource.ProcessContainer;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.build.ObjectLabels;
@@ -76,8 +77,7 @@ record MemoryGuard(Observation observed, PlanResource active) {
   private long limitInForceBytes(StatefulSet set) {
     return observed.pods().stream()
         .filter(pod -> pod.hasOwnerReferenceFor(set))
-        .flatMap(pod -> pod.getSpec().getContainers().stream())
-        .filter(container -> container.getName().equals("node"))
+        .map(pod -> ProcessContainer.of(pod.getSpec()))
         .mapToLong(container -> limitBytes(container.getResources()))
         .reduce(limitBytes(set), Math::max);
   }

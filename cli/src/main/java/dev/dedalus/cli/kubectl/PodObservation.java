@@ -11,10 +11,10 @@ import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cost.ClientCalls;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.crds.manifest.ManifestReader;
+import dev.dedalus.crds.resource.ProcessContainer;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.inputs.ManifestWorkload;
 import dev.dedalus.plan.Plan;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,16 +58,13 @@ record PodObservation(Deployment deployment, ObservedLoad load) {
     }
   }
 
-  /** Returns the CPU limits below one core, by process. A limit of 0 is no limit. */
+  /** Returns the CPU limits below one core, by process. */
   private static Map<String, Double> cores(Map<String, String> podOfProcess, NodePods pods) {
     Map<String, Double> cores = new TreeMap<>();
     podOfProcess.forEach((process, name) ->
         pods.pod(name)
-            .map(pod -> pod.getSpec().getContainers().getFirst().getResources())
-            .map(ResourceRequirements::getLimits)
-            .map(limits -> limits.get("cpu"))
-            .map(limit -> limit.getNumericalAmount().doubleValue())
-            .filter(limit -> limit > 0 && limit < 1)
+            .map(ProcessContainer::cores)
+            .filter(limit -> limit < 1)
             .ifPresent(limit -> cores.put(process, limit)));
     return cores;
   }

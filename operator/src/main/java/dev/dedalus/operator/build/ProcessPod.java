@@ -6,6 +6,7 @@ import dev.dedalus.crds.BudgetSettings;
 import dev.dedalus.crds.Logging;
 import dev.dedalus.crds.PodSettings;
 import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.resource.ProcessContainer;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -114,7 +115,7 @@ record ProcessPod(
     arguments.addAll(List.of("--port", Integer.toString(Ports.PEERS)));
     arguments.addAll(List.of("--health-port", Integer.toString(Ports.HEALTH)));
     return new ContainerBuilder()
-        .withName("node")
+        .withName(ProcessContainer.NAME)
         .withImage(blueprint.plan().nodeImage())
         .withArgs(arguments)
         .withEnv(logging())

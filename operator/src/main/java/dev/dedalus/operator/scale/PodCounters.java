@@ -2,10 +2,9 @@ package dev.dedalus.operator.scale;
 
 import dev.dedalus.admin.health.MetricsText;
 import dev.dedalus.admin.watch.HealthReading;
+import dev.dedalus.crds.resource.ProcessContainer;
 import dev.dedalus.operator.build.ObjectLabels;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -73,22 +72,11 @@ record PodCounters(
     }
     return new PodCounters(
         pod.getMetadata().getLabels().getOrDefault(ObjectLabels.PART, ""),
-        cores(pod),
+        ProcessContainer.cores(pod),
         page.sum("process_start_time_seconds"),
         reading.nanos(),
         fullness(page),
         values);
-  }
-
-  private static double cores(Pod pod) {
-    ResourceRequirements resources = pod.getSpec().getContainers().getFirst().getResources();
-    Quantity limit =
-        resources == null || resources.getLimits() == null
-            ? null
-            : resources.getLimits().get("cpu");
-    double cores = limit == null ? 0 : limit.getNumericalAmount().doubleValue();
-    // Kubernetes treats a limit of 0 as no limit.
-    return cores > 0 ? Math.min(1, cores) : 1;
   }
 
   private static double fullness(MetricsText page) {

@@ -4,9 +4,9 @@ import dev.dedalus.admin.access.AccessFile;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.admin.plan.PeerIdentity;
 import dev.dedalus.crds.ClientTls;
+import dev.dedalus.crds.resource.ProcessContainer;
 import dev.dedalus.operator.fetch.ClientChecks;
 import dev.dedalus.pki.Credential;
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -28,7 +28,6 @@ final class TlsMounts {
   static final String ACCESS_FILE = "access.json";
   static final String AUTHORITIES = "ca.crt";
 
-  private static final String CONTAINER = "node";
   private static final String PEER = "peer-tls";
   private static final String CLIENT_VARIABLE = "DEDALUS_CLIENT_TLS_DIR";
   private static final String ACCESS = "access";
@@ -76,7 +75,7 @@ final class TlsMounts {
   }
 
   static String image(PodSpec pod) {
-    return container(pod).getImage();
+    return ProcessContainer.of(pod).getImage();
   }
 
   /** Adds the certificate of a peer to a template. */
@@ -107,7 +106,7 @@ final class TlsMounts {
       variable(pod, AccessFile.VARIABLE, mount(pod, ACCESS, file) + "/" + ACCESS_FILE);
     }
     // A process that would ignore the restrictions lacks this path, and never becomes ready.
-    container(pod).getStartupProbe().getHttpGet().setPath(TlsStatus.PATH);
+    ProcessContainer.of(pod).getStartupProbe().getHttpGet().setPath(TlsStatus.PATH);
   }
 
   private static String mount(PodSpec pod, String name, List<VolumeProjection> sources) {
@@ -120,7 +119,7 @@ final class TlsMounts {
                 .withSources(sources)
                 .endProjected()
                 .build());
-    container(pod)
+    ProcessContainer.of(pod)
         .getVolumeMounts()
         .add(
             new VolumeMountBuilder()
@@ -150,18 +149,11 @@ final class TlsMounts {
   }
 
   private static void variable(PodSpec pod, String name, String value) {
-    container(pod).getEnv().add(new EnvVar(name, value, null));
+    ProcessContainer.of(pod).getEnv().add(new EnvVar(name, value, null));
   }
 
   private static boolean has(PodSpec pod, String variable) {
-    return container(pod).getEnv().stream().anyMatch(one -> one.getName().equals(variable));
-  }
-
-  /** A service mesh may have put its sidecar first. */
-  private static Container container(PodSpec pod) {
-    return pod.getContainers().stream()
-        .filter(container -> container.getName().equals(CONTAINER))
-        .findFirst()
-        .orElse(pod.getContainers().getFirst());
+    return ProcessContainer.of(pod).getEnv().stream()
+        .anyMatch(one -> one.getName().equals(variable));
   }
 }

@@ -29,9 +29,12 @@ record Claim(PersistentVolumeClaim resource, boolean isLeftOver) {
 
   private static final int NAMED_MAX = 6;
 
-  /** The field managers that expand a claim, and that create it from a template. */
+  /**
+   * The field managers that expand a claim, and that create it from a template. K3s runs the
+   * controllers under its own name.
+   */
   private static final Set<String> SPEC_WRITERS =
-      Set.of(ObjectWriter.FIELD_MANAGER, "kube-controller-manager");
+      Set.of(ObjectWriter.FIELD_MANAGER, "kube-controller-manager", "k3s");
 
   /** The types of conditions, and the values of {@code allocatedResourceStatuses}. */
   private static final Set<String> RESIZE_ERRORS =

@@ -1,12 +1,13 @@
 package dev.dedalus.operator.scale;
 
+import dev.dedalus.crds.resource.ProcessContainer;
 import dev.dedalus.operator.build.ObjectLabels;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;
 
-/** Ready pods with only the fields that the autoscaler reads. */
+/** Ready pods with only the fields that the autoscaler reads. A sidecar comes first. */
 final class TestPods {
   private TestPods() {}
 
@@ -23,6 +24,13 @@ final class TestPods {
         .endMetadata()
         .withNewSpec()
         .addNewContainer()
+        .withName("linkerd-proxy")
+        .withNewResources()
+        .withLimits(Map.of("cpu", new Quantity("50m")))
+        .endResources()
+        .endContainer()
+        .addNewContainer()
+        .withName(ProcessContainer.NAME)
         .withNewResources()
         .withLimits(Map.of("cpu", new Quantity(cpuLimit)))
         .endResources()
