@@ -80,7 +80,7 @@ func (c *cluster) startControlPlane(entry *os.File, controllers bool, hostPorts 
 		"--requestheader-extra-headers-prefix=X-Remote-Extra-", "--proxy-client-cert-file="+pki+"/front-proxy.crt",
 		"--proxy-client-key-file="+pki+"/front-proxy.key",
 		"--audit-policy-file="+pki+"/audit.yaml", "--audit-log-path="+audit, "--audit-log-maxsize=200", "--audit-log-maxbackup=1",
-		"--authorization-mode=Node,RBAC", "--enable-admission-plugins=NodeRestriction", "--allow-privileged=true", "--profiling=false")
+		"--authorization-mode=Node,RBAC", "--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement", "--allow-privileged=true", "--profiling=false")
 	if api {
 		apiArgs = append(apiArgs, "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none", "--permit-port-sharing")
 		if !controllers { // nobody would make the service accounts that pods need

@@ -21,18 +21,20 @@ where there is nothing yet.
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [get, list, watch, create, patch, delete]
-# Objects that all plans share are deleted only with their protocol, by the garbage collector.
+# Objects that all plans share are deleted only with their protocol, by the garbage collector. Clusters such as
+# OpenShift require `delete` to adopt an object (the admission plugin OwnerReferencesPermissionEnforcement).
 - apiGroups: [""]
   resources: [services, serviceaccounts]
-  verbs: [get, list, watch, create, patch]
+  verbs: [get, list, watch, create, patch, delete]
 # The operator deletes the records of volumes that no plan uses.
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get, list, watch, create, patch, delete]
-# Certificates (docs/operate/tls.md). The operator reads each Secret by name, and cannot list, watch or delete any.
+# Certificates (docs/operate/tls.md). The operator reads each Secret by name, and cannot list or watch any. It needs
+# `delete` only to adopt one.
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [get, create, update]
+  verbs: [get, create, update, delete]
 # It finds retained volumes, expands them, and deletes claims that were never bound and have the wrong settings.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]

@@ -97,6 +97,8 @@ class GrantsE2E {
     granted.remove("/pods delete");
     // Only a change of certificates needs it (TlsIT).
     granted.remove("/secrets update");
+    // Only the admission of an adoption checks these (AdoptionIT).
+    granted.removeIf(right -> right.matches("/(secrets|services|serviceaccounts) delete"));
     // Only backups and restores need these (ScheduledBackupE2E, BackupsIT).
     granted.removeIf(right -> right.matches("(batch|rbac.*)/\\w+ (get|create|patch|delete)"));
     String user = "system:serviceaccount:" + Charts.NAMESPACE + ":" + ACCOUNT;

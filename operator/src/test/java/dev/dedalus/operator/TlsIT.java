@@ -81,7 +81,7 @@ class TlsIT {
       assertEquals(pods, podUids(fixture));
 
       String account = "--as=" + fixture.user;
-      for (String verb : List.of("list", "watch", "delete")) {
+      for (String verb : List.of("list", "watch")) {
         assertThrows(
             TestClusterException.class,
             () ->
