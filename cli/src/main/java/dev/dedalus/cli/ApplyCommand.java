@@ -185,7 +185,8 @@ final class ApplyCommand implements Callable<Integer> {
         throw CommandException.failed(
             "the migration failed, and "
                 + name
-                + " still runs the old plan; see the output of 'dedalus run' for the reason");
+                + " still runs the old plan: "
+                + NextPlan.failure(before).orElse("the output of 'dedalus run' has the reason"));
       }
       LockSupport.parkNanos(LOOK_NANOS);
     }

@@ -393,7 +393,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
     if (storage.flatMap(own -> own.status().loss()).isPresent()) {
       // A node that starts from the copy would take the incomplete state for an intact one.
       return CompletableFuture.failedFuture(
-          new IOException("it is recovering from a lost disk; try again when it is ready"));
+          new IOException("it has lost its disk, and has not recovered its data"));
     }
     return pauseEvenIfRecovering(rows);
   }

@@ -122,8 +122,7 @@ class IncompleteSourceIT {
               IOException.class,
               () -> ConsistentSnapshot.copy(nodes, Map.of(node.name(), port)).close());
       assertEquals(
-          node.name()
-              + " cannot be copied: it is recovering from a lost disk; try again when it is ready",
+          node.name() + " cannot be copied: it has lost its disk, and has not recovered its data",
           refused.getMessage());
     } finally {
       blank.close();

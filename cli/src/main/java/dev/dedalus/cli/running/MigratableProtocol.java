@@ -114,6 +114,16 @@ public final class MigratableProtocol implements AutoCloseable {
     }
   }
 
+  /** Prints why a migration has failed, and leaves the cause for {@code dedalus apply}. */
+  private void report(String outcome, String cause) {
+    terminal.errors().println(outcome + cause);
+    try {
+      NextPlan.fail(current.planFile(), cause);
+    } catch (IOException unwritable) {
+      // That command then refers to this output.
+    }
+  }
+
   private void forget() {
     try {
       NextPlan.taken(current.planFile());
@@ -135,10 +145,7 @@ public final class MigratableProtocol implements AutoCloseable {
     try {
       move = new LocalMigration(before, next.plan(), data, next.discard());
     } catch (IOException refused) {
-      terminal
-          .errors()
-          .println(
-              "the migration was refused, and the old plan continues: " + Causes.describe(refused));
+      report("the migration was refused, and the old plan continues: ", Causes.describe(refused));
       return;
     }
     try {
@@ -152,7 +159,7 @@ public final class MigratableProtocol implements AutoCloseable {
           move.isDone()
               ? "the migration has committed, but the new plan must restart: "
               : "the migration failed, and the old plan continues: ";
-      terminal.errors().println(outcome + failed.getMessage());
+      report(outcome, String.valueOf(failed.getMessage()));
       if (!move.restoreOldPlan(terminal.errors()::println)) {
         before.close();
         if (signal.isTold()) {

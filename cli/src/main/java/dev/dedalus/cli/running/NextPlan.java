@@ -20,6 +20,7 @@ public record NextPlan(Plan plan, Discards discard) {
   private static final String DISCARD = "next.discard";
   private static final String LISTED = "next.listed";
   private static final String REFUSAL = "next.refusal";
+  private static final String FAILURE = "next.failure";
 
   /**
    * Submits the request.
@@ -30,6 +31,7 @@ public record NextPlan(Plan plan, Discards discard) {
   public void ask(Path running) throws IOException {
     Path half = running.resolveSibling(PLAN + ".new");
     Files.deleteIfExists(running.resolveSibling(REFUSAL));
+    Files.deleteIfExists(running.resolveSibling(FAILURE));
     Files.write(running.resolveSibling(DISCARD), discard.given());
     Files.write(running.resolveSibling(LISTED), discard.listed());
     Files.writeString(half, PlanJson.write(plan));
@@ -67,7 +69,20 @@ public record NextPlan(Plan plan, Discards discard) {
 
   /** Returns why the stored rows did not allow the latest request, if that was why it failed. */
   public static Optional<String> refusal(Path running) throws IOException {
-    Path file = running.resolveSibling(REFUSAL);
+    return text(running.resolveSibling(REFUSAL));
+  }
+
+  /** Records why the latest request has failed. */
+  static void fail(Path running, String cause) throws IOException {
+    Files.writeString(running.resolveSibling(FAILURE), cause);
+  }
+
+  /** Returns that cause, unless the old plan has restarted since. */
+  public static Optional<String> failure(Path running) throws IOException {
+    return text(running.resolveSibling(FAILURE));
+  }
+
+  private static Optional<String> text(Path file) throws IOException {
     return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
   }
 }

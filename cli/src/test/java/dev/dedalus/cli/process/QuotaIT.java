@@ -372,6 +372,7 @@ class QuotaIT {
       String errors = running.command().errors();
       assertTrue(errors.contains("the migration failed, and the old plan continues"), errors);
       assertTrue(errors.contains(cause), errors);
+      assertTrue(refused.errors().contains(cause), refused.errors());
       try (DedalusClient client = connect(running)) {
         assertEquals(Value.of(5_000), get(client, 0));
       }
