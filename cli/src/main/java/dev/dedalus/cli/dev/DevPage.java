@@ -98,7 +98,7 @@ public final class DevPage {
           case "call" -> call(body);
           case "clock" -> session.server().advance(body.path("seconds").asLong());
           case "clear" -> {
-            session.reload(false);
+            session.clear();
             yield true;
           }
           default -> throw CommandException.usage("there is no path " + path);

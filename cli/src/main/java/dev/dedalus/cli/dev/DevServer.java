@@ -280,6 +280,7 @@ final class DevServer implements AutoCloseable {
                         .addObject()
                         .put("name", table.name())
                         .put("rows", count(table))
+                        .put("hasOptional", table.types().toString().contains("?"))
                         .putArray("columns")
                     ::add);
       }

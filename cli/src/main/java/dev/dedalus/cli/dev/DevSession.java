@@ -94,6 +94,16 @@ public final class DevSession implements AutoCloseable {
     }
   }
 
+  /** Starts the saved version empty, or the running one if the file has a mistake. */
+  synchronized void clear() throws CommandException {
+    reload(false);
+    if (!errors.isEmpty()) {
+      server.load(server.version().orElseThrow(), false, _ -> {});
+      failure = "";
+      versions.incrementAndGet();
+    }
+  }
+
   private void load(boolean keepsData) throws CommandException {
     long startNanos = System.nanoTime();
     ReadResult read = InputReader.read(file, parameters);

@@ -3,6 +3,7 @@ package dev.dedalus.cli.dev;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.value.Fact;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,12 +27,16 @@ final class RecentEntries {
   /** The number of all row changes, by which the page knows when to read the tables again. */
   long allChanges;
 
+  private record Cause(long number, String title) {}
+
   /** The effects of one request, message, timer or expiry. */
   static final class Entry {
     private final long number;
     private final String title;
     private final List<String> changes = new ArrayList<>();
     private final SortedMap<Integer, String> rules = new TreeMap<>();
+    private final List<Fact> undelivered = new ArrayList<>();
+    private Optional<Cause> cause = Optional.empty();
     private long changeCount;
     private String reply = "";
     private boolean isError;
@@ -49,6 +54,12 @@ final class RecentEntries {
     void changed(Supplier<String> row) {
       if (changeCount++ < CHANGES_MAX) {
         changes.add(shortened(row.get()));
+      }
+    }
+
+    void sent(Fact message) {
+      if (undelivered.size() < ENTRIES_MAX) {
+        undelivered.add(message);
       }
     }
 
@@ -70,6 +81,18 @@ final class RecentEntries {
     return entry;
   }
 
+  /** Adds the entry of a message or a timer, with the oldest entry that has sent that message. */
+  Entry openBackground(Fact trigger, String title) {
+    Entry entry = open(new Object(), () -> title);
+    for (Entry sender : entries.values()) {
+      if (sender.undelivered.remove(trigger)) {
+        entry.cause = Optional.of(new Cause(sender.number, sender.title));
+        break;
+      }
+    }
+    return entry;
+  }
+
   Optional<Entry> find(Object key) {
     return Optional.ofNullable(entries.get(key));
   }
@@ -85,6 +108,8 @@ final class RecentEntries {
               .put("reply", entry.reply)
               .put("isError", entry.isError)
               .put("moreChanges", entry.changeCount - entry.changes.size());
+      entry.cause.ifPresent(cause ->
+          json.putObject("cause").put("number", cause.number()).put("title", cause.title()));
       entry.changes.forEach(json.putArray("changes")::add);
       entry.rules.values().forEach(json.putArray("rules")::add);
     }

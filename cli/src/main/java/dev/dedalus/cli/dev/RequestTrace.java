@@ -19,6 +19,7 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Printer;
+import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
@@ -46,6 +47,7 @@ final class RequestTrace {
       List.of(RaftSchema.EXECUTES.qualified(), RaftSchema.READER.qualified());
 
   private static final String NO_ROOM = RaftSchema.LACKS_ROOM.qualified();
+  private static final String SENT = RaftSchema.Role.SEND.of("");
   private static final String DEAD_LETTER = RaftSchema.BURIES.qualified();
 
   private final CheckedProgram program;
@@ -169,6 +171,19 @@ final class RequestTrace {
     return text.toString();
   }
 
+  /** A message or a timer has the last columns of the request that it is lowered to. */
+  private String text(Fact trigger) {
+    List<Relation.Column> columns =
+        program.service().orElseThrow().typed().global(trigger.relation()).columns();
+    int first = columns.size() - trigger.row().arity();
+    StringJoiner text = new StringJoiner(", ", Handling.shown(trigger.relation()) + "{", "}");
+    for (int i = 0; i < trigger.row().arity(); i++) {
+      text.add(
+          columns.get(first + i).name().replaceFirst("^raft_", "") + ": " + trigger.row().get(i));
+    }
+    return text.toString();
+  }
+
   /** Returns the listener for one step. */
   TickListener listener(NodeValue node) {
     return new StepListener(node);
@@ -212,6 +227,11 @@ final class RequestTrace {
             changes.stream()
                 .sorted(Comparator.comparingInt(RowChange::sign))
                 .forEach(change -> entry.changed(() -> describe(change)));
+            present.forEach((relation, rows) -> {
+              if (relation.startsWith(SENT)) {
+                rows.forEach(row -> entry.sent(new Fact(relation.substring(SENT.length()), row)));
+              }
+            });
             // The evaluator does not count the retractions of an aggregate, so its head must have a
             // row too.
             derivations.forEach((rule, count) -> {
@@ -235,12 +255,10 @@ final class RequestTrace {
       }
       for (String relation : present.keySet()) {
         if (relation.startsWith(RouterProtocol.TRIGGER) && any(relation).isPresent()) {
-          RecentEntries.Entry entry =
-              entries.open(
-                  new Object(),
-                  () ->
-                      Handling.shown(relation.substring(RouterProtocol.TRIGGER.length()))
-                          + any(relation).orElseThrow());
+          Fact trigger =
+              new Fact(
+                  relation.substring(RouterProtocol.TRIGGER.length()), any(relation).orElseThrow());
+          RecentEntries.Entry entry = entries.openBackground(trigger, text(trigger));
           any(DEAD_LETTER)
               .ifPresent(letter ->
                   entry.replied("dead letter: " + new Columns(letter.values()).text(3), true));

@@ -2,6 +2,7 @@ package dev.dedalus.cli.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,72 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class DevPageIT {
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
+
+  private static final String NOTES =
+      """
+      // allow DED-0904: notes are kept
+      // allow DED-0901: only queries read the tables
+      program notes;
+      request write(user: int, bio: string?) sharded by user -> done;
+      reply done();
+      channel credit(user: int, cents: int) sharded by user;
+      service db {
+        table notes(user: int, bio: string?) key (user) sharded by user;
+        table credits(user: int, cents: int) key (user) sharded by user;
+        notes{user, bio} :+ write{user, bio}.
+        credit{user: user + 1, cents: 30} :~ write{user}.
+        credits{user, cents} :+ credit{user, cents}.
+        done{} :~ write{}.
+      }
+      """;
+
+  @Test
+  void textsStayAsTypedAndThePageShowsNoStaleRows(@TempDir Path temporary, @TempDir Path source)
+      throws Exception {
+    CliProcess.assumeInstalled("chromedriver");
+    Path file = Files.writeString(source.resolve("notes.ded"), NOTES);
+    try (Developed dev = Developed.start(temporary, file.toString());
+        DrivenBrowser page = new DrivenBrowser(temporary)) {
+      page.open(dev.page());
+      write(page, 1, "one\\ntwo");
+      write(page, 2, "null");
+      write(page, 3, "x' + 'x'.repeat(5000) + '");
+      page.click("#table-notes");
+      page.await("#count", "3 of 3");
+      assertEquals(
+          "{\"bio\":\"one\\ntwo\"}",
+          dev.run("query", "notes", "notes{user: 1, bio}", "--output", "json"));
+      assertEquals(
+          "true", page.evaluate("document.querySelector('table').offsetWidth < innerWidth"));
+
+      page.type("#filter", "bio == null");
+      page.await("#count", "bio == {}");
+      assertEquals("", page.evaluate("document.querySelector('#rows').innerText"));
+      page.type("#filter", "bio == {}");
+      page.await("#count", "1 of 1");
+
+      page.click("#table-credits");
+      page.await("#rows", "cents");
+      assertEquals("table-credits", page.evaluate("document.activeElement.id"));
+      page.await("#entry-2", "credit{user: 2, cents: 30}");
+      page.click("#entry-2 summary");
+      page.click("#entry-2 a");
+      page.await("#entry-1", "Changed rows");
+
+      dev.edit("done{} :~", "done{} :~ :~");
+      page.click("#clear");
+      page.confirm();
+      page.await("#tables", "notes (0)");
+    }
+  }
+
+  /** Sets the text as a paste does, and waits for the message that the request sends. */
+  private static void write(DrivenBrowser page, int user, String script) {
+    page.type("#request-write-user", String.valueOf(user));
+    var _ = page.evaluate("document.querySelector('#request-write-bio').value = '" + script + "'");
+    page.click("#request-write button");
+    page.await("#tables", "credits (" + user + ")");
+  }
 
   @Test
   void aUserSendsRequestsFiltersRowsAndAdvancesTheClock(@TempDir Path temporary) throws Exception {
