@@ -69,7 +69,8 @@ class LiveStatusTableTest {
                     process("participant-0-0", 0.26),
                     late("participant-1-0", true, "waits for `joined`"))),
             new Part("router", "", 1, 1, 1, List.of(process("router-0", 0.5))));
-    Traffic traffic = new Traffic(NOW, 12_345.6, OptionalLong.of(850), OptionalLong.of(4_120), 30);
+    Traffic traffic =
+        new Traffic(NOW, true, 12_345.6, 0, OptionalLong.of(850), OptionalLong.of(4_120), 30);
     return new StatusSnapshot(
         name,
         NOW,

@@ -49,6 +49,11 @@ public final class MetricsText {
     return samples.isEmpty();
   }
 
+  /** Whether the page has a sample of a metric. */
+  public boolean has(String name) {
+    return samples.containsKey(name);
+  }
+
   private void add(String line) {
     int value = line.lastIndexOf(' ');
     int labels = line.indexOf('{');

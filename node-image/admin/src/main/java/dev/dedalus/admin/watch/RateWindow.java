@@ -61,6 +61,11 @@ final class RateWindow {
     return silentLooks;
   }
 
+  /** Whether the process has a metric, and has been read twice since its start. */
+  boolean measures(String metric) {
+    return readings.size() >= 2 && readings.getLast().page().has(metric);
+  }
+
   /** How fast a number grows; 0 until it has been read twice. */
   double perSecond(String metric) {
     return readings.size() < 2

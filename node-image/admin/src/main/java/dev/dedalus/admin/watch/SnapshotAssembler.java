@@ -13,6 +13,12 @@ import java.util.SortedMap;
 /** Combines the readings of the individual processes into one status snapshot. */
 final class SnapshotAssembler {
   private static final String RECEIVED = "dedalus_peer_messages_received_total";
+  private static final String REPLIED = "dedalus_router_requests_replied_total";
+  private static final List<String> ERRORS =
+      List.of(
+          "dedalus_router_requests_refused_total",
+          "dedalus_router_requests_timed_out_total",
+          "dedalus_router_request_errors_total");
 
   private final SortedMap<String, RateWindow> tracks;
 
@@ -28,15 +34,24 @@ final class SnapshotAssembler {
   /** What clients see: the sum of all routers. */
   Traffic traffic(Instant time) {
     double replies = 0;
+    double errors = 0;
     double unanswered = 0;
     LatencyBuckets buckets = new LatencyBuckets();
     for (RateWindow window : tracks.values()) {
-      replies += window.perSecond("dedalus_router_requests_replied_total");
+      replies += window.perSecond(REPLIED);
+      errors += ERRORS.stream().mapToDouble(window::perSecond).sum();
       unanswered += window.last("dedalus_router_requests_unanswered");
       buckets.add(window.perSecond("dedalus_router_request_seconds_bucket", "le"));
     }
+    boolean isMeasured = tracks.values().stream().anyMatch(window -> window.measures(REPLIED));
     return new Traffic(
-        time, replies, buckets.micros(0.5), buckets.micros(0.99), Math.round(unanswered));
+        time,
+        isMeasured,
+        replies,
+        errors,
+        buckets.micros(0.5),
+        buckets.micros(0.99),
+        Math.round(unanswered));
   }
 
   /** The parts of a plan, and its routers. Nodes that are known of nowhere do not answer. */

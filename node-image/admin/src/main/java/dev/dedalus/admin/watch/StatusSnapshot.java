@@ -100,12 +100,16 @@ public record StatusSnapshot(
   /**
    * What clients see.
    *
+   * @param isMeasured whether a router has been read twice; the rates are otherwise unknown, and 0
+   * @param errorsPerSecond the requests that were refused, timed out or got an error
    * @param p50Micros from a request's arrival at a router to the reply; empty if there was none
    * @param unanswered requests without a reply now
    */
   public record Traffic(
       Instant time,
+      boolean isMeasured,
       double repliesPerSecond,
+      double errorsPerSecond,
       OptionalLong p50Micros,
       OptionalLong p99Micros,
       long unanswered) {}

@@ -56,7 +56,9 @@ public final class StatusSnapshotJson {
   }
 
   private static void traffic(ObjectNode json, StatusSnapshot.Traffic traffic) {
+    json.put("measured", traffic.isMeasured());
     put(json, "repliesPerSecond", traffic.repliesPerSecond());
+    put(json, "errorsPerSecond", traffic.errorsPerSecond());
     ObjectNode latency = json.putObject("latencyMicros");
     put(latency, "p50", traffic.p50Micros());
     put(latency, "p99", traffic.p99Micros());

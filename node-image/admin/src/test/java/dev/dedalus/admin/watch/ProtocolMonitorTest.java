@@ -72,7 +72,7 @@ class ProtocolMonitorTest {
     assertEquals("participant", channels.getFirst().to());
     assertEquals(List.of("ask"), channels.getFirst().relations());
     assertEquals(100, channels.getFirst().messagesPerSecond(), 1e-6);
-    assertEquals(0, channels.get(1).messagesPerSecond());
+    assertEquals(0, channels.get(2).messagesPerSecond());
     assertEquals("router", channels.getLast().from());
   }
 

@@ -55,6 +55,7 @@ record SampleProtocol(String leader, int leaders) {
     List<PlanOutline.Route> routes =
         List.of(
             new PlanOutline.Route("command", PlanOutline.ROUTER, leader),
+            new PlanOutline.Route("client::reject", leader, PlanOutline.ROUTER),
             new PlanOutline.Route("committed", leader, PlanOutline.ROUTER),
             new PlanOutline.Route("ask", leader, "participant"),
             new PlanOutline.Route("vote", "participant", leader));
@@ -74,7 +75,12 @@ record SampleProtocol(String leader, int leaders) {
       double taken = i == 0 ? 2 * share : share;
       all.put(
           leader + "-0-" + i,
-          says(seconds, STARTED, received("router-0", taken), sent("participant-0-0", taken)));
+          says(
+              seconds,
+              STARTED,
+              received("router-0", taken),
+              sent("participant-0-0", taken),
+              sent("router-0", taken)));
     }
     for (int i = 0; i < 3; i++) {
       all.put("participant-" + i + "-0", says(seconds, STARTED));
@@ -86,6 +92,8 @@ record SampleProtocol(String leader, int leaders) {
             STARTED,
             sent(leader + "-0-0", REQUESTS * seconds),
             "dedalus_router_requests_replied_total " + REQUESTS * seconds,
+            "dedalus_router_requests_refused_total " + 2 * seconds,
+            "dedalus_router_requests_timed_out_total " + 10 * seconds,
             "dedalus_router_requests_unanswered 7",
             "dedalus_router_request_seconds_bucket{le=\"0.0005\"} 0",
             "dedalus_router_request_seconds_bucket{le=\"0.001\"} " + REQUESTS * seconds,

@@ -64,7 +64,9 @@ class StatusPageIT {
     }
     assertContains("<dd>100<small> /s</small></dd>", shown);
     assertContains("<dd>750 µs<small></small></dd>", shown);
+    assertContains("<dt>Errors</dt><dd>12<small> /s</small></dd>", shown);
     assertContains("command 100", shown);
+    assertFalse(shown.document().contains(">reject +"), shown.document());
     assertContains("<span>Unoptimized</span>", shown);
   }
 
@@ -98,7 +100,20 @@ class StatusPageIT {
     String last = pictures(new SampleProtocol("leader", 2)).get();
     Browser.Shown fresh = open(1600, Duration.ofSeconds(5), () -> last);
     assertFalse(fresh.document().contains(">No response since "), fresh.document());
-    assertContains(">No response since ", open(1600, Duration.ofSeconds(20), () -> last));
+    assertContains(">committed +1 100<", fresh);
+    Browser.Shown old = open(1600, Duration.ofSeconds(20), () -> last);
+    assertContains(">No response since ", old);
+    assertContains(">state unknown<", old);
+  }
+
+  @Test
+  void theRatesOfARouterThatHasJustStartedAreUnknown() throws Exception {
+    SampleProtocol protocol = new SampleProtocol("leader", 1);
+    ProtocolMonitor monitor = new ProtocolMonitor("voting", () -> START);
+    String first =
+        StatusSnapshotJson.of(monitor.poll(Optional.of(protocol.watched("hash")), protocol.at(1)))
+            .toString();
+    assertContains("<dt>Replies</dt><dd>–", open(1600, Duration.ofSeconds(5), () -> first));
   }
 
   @Test
@@ -106,7 +121,9 @@ class StatusPageIT {
     ProtocolMonitor monitor = new ProtocolMonitor("voting", () -> START);
     String nothing =
         StatusSnapshotJson.of(monitor.poll(Optional.empty(), new TreeMap<>())).toString();
-    assertContains(">voting is starting.<", open(800, Duration.ofSeconds(5), () -> nothing));
+    Browser.Shown shown = open(800, Duration.ofSeconds(5), () -> nothing);
+    assertContains(">voting is starting.<", shown);
+    assertContains(">starting</span></header>", shown);
   }
 
   @Test
