@@ -3,9 +3,9 @@ package dev.dedalus.drawing;
 import dev.dedalus.advice.Advice;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Prediction;
-import dev.dedalus.plan.explain.ClientNotes;
 import dev.dedalus.plan.explain.CostedPlacement;
 import dev.dedalus.plan.explain.ExplainedPlan;
+import dev.dedalus.plan.explain.ExplanationText;
 import dev.dedalus.plan.explain.GateNotes;
 import dev.dedalus.plan.explain.ShardNotes;
 import dev.dedalus.plan.search.Obstacle;
@@ -37,7 +37,10 @@ public final class ExplanationPage {
       ExplainedPlan plan, SortedMap<String, String> interpreted, List<Advice> advice) {
     String name = plan.plan().program().source().name();
     Markup legend = Markup.of("p", "class", "soft legend").text(Diagram.LEGEND);
-    Markup body = Markup.of("body").add(header(name, plan), pictures(plan), legend);
+    Markup summary =
+        Markup.of("section")
+            .add(Markup.of("pre", "class", "wide").text(ExplanationText.summary(plan)));
+    Markup body = Markup.of("body").add(header(name, plan), summary, pictures(plan), legend);
     List<String> notes = ShardNotes.of(plan.plan().placement());
     if (!notes.isEmpty()) {
       body.add(note("Shards", String.join(" ", notes)));
@@ -46,8 +49,6 @@ public final class ExplanationPage {
     if (!gates.isEmpty()) {
       body.add(note("Gates", String.join(" ", gates)));
     }
-    ClientNotes.ofHttp(plan).ifPresent(limit -> body.add(note("HTTP clients", limit)));
-    ClientNotes.ofKeys(plan).ifPresent(limit -> body.add(note("Idempotency keys", limit)));
     plan.unusedPods().ifPresent(limit -> body.add(note("Unused pods", limit)));
     plan.outlook().ifPresent(found -> body.add(outlook(found)));
     List<Obstacle> sequential = plan.findSequentialRules();

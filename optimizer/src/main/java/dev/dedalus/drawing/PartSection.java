@@ -139,9 +139,10 @@ final class PartSection {
         String gain =
             String.format(
                 Locale.ROOT,
-                "%.1f times as many requests on %d pods. ",
-                one.speed().gain(),
-                one.speed().pods());
+                "Predicted on %d pods: %.1f times the unoptimized program, and %.1f times this plan. ",
+                one.speed().pods(),
+                one.speed().speedUp(),
+                one.speed().gain());
         Markup item =
             Markup.of("li")
                 .prose(one.change())

@@ -132,7 +132,9 @@ class ExplanationPageTest {
     String leader = section(page, "part-leader");
     assertTrue(leader.contains("let vote carry the client"), leader);
     assertTrue(leader.contains("Votes can repeat."), leader);
-    assertTrue(leader.contains("2.5 times as many requests on 8 pods."), leader);
+    assertTrue(
+        leader.contains("8 pods: 5.0 times the unoptimized program, and 2.5 times this plan."),
+        leader);
 
     assertTrue(leader.contains("votes.ded:2a < b"), leader);
     String participant = section(page, "part-participant");

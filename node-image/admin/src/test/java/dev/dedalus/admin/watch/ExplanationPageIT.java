@@ -31,7 +31,7 @@ class ExplanationPageIT {
         const box = page.querySelector(".name"), line = document.createElement("p");
         line.textContent = [page.documentElement.scrollWidth - page.documentElement.clientWidth,
           view.getComputedStyle(page.body).backgroundColor, view.getComputedStyle(box).fill,
-          page.querySelectorAll("a").length].join(" ");
+          page.querySelectorAll("a").length, /Speed-up: .* times, predicted/.test(page.body.innerText)].join(" ");
         document.body.append(line);
       });
       </script>
@@ -55,8 +55,8 @@ class ExplanationPageIT {
     Browser.Shown shown =
         new Browser(temporary).open(file.toUri().toString(), 1700, Duration.ofSeconds(2));
     assertEquals("", String.join("\n", shown.messages()));
-    assertContains("<p>0 rgb(247, 247, 245) rgb(31, 35, 40) 6</p>", shown);
-    assertContains("<p>0 rgb(18, 20, 23) rgb(230, 232, 235) 6</p>", shown);
+    assertContains("<p>0 rgb(247, 247, 245) rgb(31, 35, 40) 6 true</p>", shown);
+    assertContains("<p>0 rgb(18, 20, 23) rgb(230, 232, 235) 6 true</p>", shown);
   }
 
   private static void assertContains(String text, Browser.Shown shown) {
