@@ -1,33 +1,27 @@
 package dedalus
 
 import (
-	"encoding/json"
+	"container/list"
+	"context"
 	"errors"
 	"fmt"
 	"sync"
 	"time"
 )
 
-// A Reply is the answer of the protocol.
-type Reply struct {
-	// Name is empty if the request declares no reply.
-	Name string `json:"reply"`
-	// Status is 200, the status that the reply declares, or 202 without a reply.
-	Status int             `json:"status"`
-	Fields json.RawMessage `json:"fields"`
-}
-
-// Decode unmarshals the fields. Give integers the type int64, because float64 rounds them.
-func (r Reply) Decode(fields any) error { return json.Unmarshal(r.Fields, fields) }
-
 // A call is one request with all its attempts. Its caller and one session share it.
 type call struct {
+	ctx      context.Context // The caller's, which can end before the caller notices.
 	request  string
 	line     []byte    // The JSON object without its closing brace.
 	waitEnd  time.Time // Zero unless the call waits.
 	deadline time.Time
 	id       int64
 	done     chan struct{}
+
+	// The dispatcher's lock guards these two.
+	queued *list.Element
+	batch  *batch
 
 	mu        sync.Mutex
 	inFlight  bool
@@ -37,8 +31,15 @@ type call struct {
 	err       error // The latest failure, until the call ends.
 }
 
-// begin starts an attempt, unless the call has ended.
-func (c *call) begin() bool {
+func (c *call) waits() bool { return !c.waitEnd.IsZero() }
+
+// begin starts an attempt, unless the call has ended or should have.
+func (c *call) begin(now time.Time) bool {
+	if err := c.ctx.Err(); err != nil {
+		c.abandon(err)
+	} else if now.After(c.deadline) {
+		c.abandon(context.DeadlineExceeded)
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.inFlight = !c.ended
@@ -46,10 +47,16 @@ func (c *call) begin() bool {
 }
 
 func (c *call) hasEnded() bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.ended
+	select {
+	case <-c.done:
+		return true
+	default:
+		return false
+	}
 }
+
+// isOpen accepts nil, which stands for a call whose attempt has ended.
+func (c *call) isOpen() bool { return c != nil && !c.hasEnded() }
 
 func (c *call) succeed(reply Reply) {
 	c.mu.Lock()
@@ -74,13 +81,16 @@ func (c *call) fail(f *failure, repeatable bool) {
 	}
 }
 
-func (c *call) abandon(cause error) {
+// abandon ends the call, and returns false if it had already ended.
+func (c *call) abandon(cause error) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !c.ended {
-		c.err = errors.Join(cause, c.err)
-		c.endLocked()
+	if c.ended {
+		return false
 	}
+	c.err = errors.Join(cause, c.err)
+	c.endLocked()
+	return true
 }
 
 func (c *call) endLocked() {

@@ -1,58 +1,40 @@
 package dedalus
 
 import (
+	"bufio"
 	"bytes"
+	"cmp"
 	"context"
-	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"math/rand"
-	"net"
-	"net/http"
-	"net/http/httptrace"
+	"math/rand/v2"
+	"net/url"
 	"slices"
-	"strings"
-	"sync/atomic"
 	"time"
 )
 
 const (
 	// A new session belongs to the router that the connection reaches by then.
-	maxSessionAge = 5 * time.Minute
-	// A router writes a blank line every five seconds.
-	maxSilence      = 15 * time.Second
-	connectTimeout  = 5 * time.Second
-	attemptTimeout  = 10 * time.Second
-	firstPause      = 50 * time.Millisecond
-	maxPause        = time.Second
-	maxProblemBytes = 1 << 20
+	maxSessionAge  = 5 * time.Minute
+	attemptTimeout = 10 * time.Second
+	firstPause     = 50 * time.Millisecond
+	maxPause       = time.Second
+	// A router limits a reply to 28 MiB of JSON.
+	maxLineBytes = 32 << 20
 )
 
 // A session has one connection and one batch at a time, so the batch's first id is its low.
 type session struct {
-	url          string
-	options      Options
-	transport    *http.Transport
+	connection
 	number       string
 	deduplicated []string
 	opened       time.Time
 	lastID       int64
 }
 
-func newSession(url string, options Options) *session {
-	return &session{url: url, options: options, transport: &http.Transport{
-		Proxy:              http.ProxyFromEnvironment,
-		DialContext:        (&net.Dialer{Timeout: connectTimeout}).DialContext,
-		TLSClientConfig:    options.TLS,
-		IdleConnTimeout:    30 * time.Second,
-		DisableCompression: true,
-	}}
-}
-
-// complete sends calls until all have ended, or the context has.
+// complete sends calls until all have ended, or the context has. It modifies the slice.
 func (s *session) complete(ctx context.Context, calls []*call) {
 	if time.Since(s.opened) > maxSessionAge {
 		s.number = ""
@@ -61,13 +43,21 @@ func (s *session) complete(ctx context.Context, calls []*call) {
 		s.lastID++
 		one.id = s.lastID
 	}
+	if first := calls[0]; first.waits() {
+		// Closing the connection ends a wait, but the router may notice that late.
+		defer func() {
+			if !first.hasEnded() || errors.Is(first.err, ErrUnknownOutcome) {
+				s.number = ""
+			}
+		}()
+	}
 	for pause := firstPause; ctx.Err() == nil; pause = min(2*pause, maxPause) {
 		s.attempt(ctx, calls)
 		if calls = slices.DeleteFunc(calls, (*call).hasEnded); len(calls) == 0 {
 			return
 		}
 		select {
-		case <-time.After(pause/2 + time.Duration(rand.Int63n(int64(pause/2)))):
+		case <-time.After(pause/2 + rand.N(pause/2)):
 		case <-ctx.Done():
 		}
 	}
@@ -76,19 +66,19 @@ func (s *session) complete(ctx context.Context, calls []*call) {
 func (s *session) attempt(ctx context.Context, calls []*call) {
 	failed := s.open(ctx)
 	if failed == nil {
+		failed = s.prepare(ctx)
+	}
+	if failed == nil {
+		// Connecting takes time, so only now is it known which calls are still wanted.
 		// The monotonic clock stops while a host is suspended, but stored answers expire.
 		now := time.Now().Round(0)
-		calls = slices.DeleteFunc(slices.Clone(calls), func(one *call) bool {
-			if now.After(one.deadline) {
-				one.abandon(context.DeadlineExceeded)
-			}
-			return !one.begin()
-		})
+		calls = slices.DeleteFunc(slices.Clone(calls), func(one *call) bool { return !one.begin(now) })
 		if len(calls) == 0 {
+			s.release()
 			return
 		}
 		path := fmt.Sprintf("/v1/batch?session=%s&low=%d&timeout=%s", s.number, calls[0].id, millis(s.timeout(calls)))
-		failed = s.post(ctx, path, encode(calls), func(lines *json.Decoder) error { return s.read(lines, calls) })
+		failed = s.post(ctx, path, encode(calls), func(body io.Reader) error { return s.read(body, calls) })
 	}
 	for _, one := range calls {
 		// The callers report a cancellation themselves.
@@ -106,10 +96,17 @@ func (s *session) open(ctx context.Context) *failure {
 		Session      string
 		Deduplicated []string
 	}
-	if failed := s.post(ctx, "/v1/sessions", nil, func(in *json.Decoder) error { return in.Decode(&opened) }); failed != nil {
+	failed := s.prepare(ctx)
+	if failed == nil {
+		failed = s.post(ctx, "/v1/sessions", nil, func(body io.Reader) error { return readDocument(body, &opened) })
+	}
+	if failed == nil && opened.Session == "" {
+		failed = &failure{err: errors.New("the server has returned none"), temporary: true}
+	}
+	if failed != nil {
 		return &failure{err: fmt.Errorf("dedalus: cannot open a session: %w", failed.err), temporary: failed.temporary}
 	}
-	s.number, s.deduplicated, s.opened = opened.Session, opened.Deduplicated, time.Now()
+	s.number, s.deduplicated, s.opened = url.QueryEscape(opened.Session), opened.Deduplicated, time.Now()
 	return nil
 }
 
@@ -132,7 +129,7 @@ func (s *session) timeout(calls []*call) (longest time.Duration) {
 func encode(calls []*call) (body []byte) {
 	for _, one := range calls {
 		body = append(body, one.line...)
-		if !one.waitEnd.IsZero() {
+		if one.waits() {
 			body = fmt.Appendf(body, `,"wait":%q`, millis(time.Until(one.waitEnd)))
 		}
 		body = fmt.Appendf(body, ",\"id\":%d}\n", one.id)
@@ -143,95 +140,46 @@ func encode(calls []*call) (body []byte) {
 func millis(d time.Duration) string { return fmt.Sprintf("%dms", max(1, d.Milliseconds())) }
 
 // read ends the attempts of calls, and sets their places to nil.
-func (s *session) read(lines *json.Decoder, calls []*call) error {
-	for range calls {
-		line := struct {
-			Reply
-			Index   int      `json:"index"`
-			Problem *Problem `json:"problem"`
-		}{Index: -1}
-		if err := lines.Decode(&line); err != nil {
-			return err
+func (s *session) read(body io.Reader, calls []*call) error {
+	lines := bufio.NewScanner(body)
+	lines.Buffer(nil, maxLineBytes)
+	for missing, wanted := len(calls), calls; missing > 0; {
+		for len(wanted) > 0 && !wanted[0].isOpen() {
+			wanted = wanted[1:]
 		}
-		if line.Index < 0 || line.Index >= len(calls) || calls[line.Index] == nil {
-			return fmt.Errorf("unexpected index %d", line.Index)
+		if len(wanted) == 0 {
+			return errors.New("no call needs the rest")
 		}
-		if one := calls[line.Index]; line.Problem == nil {
-			one.succeed(line.Reply)
-		} else {
-			one.fail(line.Problem.failure(), s.isRepeatable(one))
+		if !lines.Scan() {
+			return cmp.Or(lines.Err(), io.ErrUnexpectedEOF)
 		}
-		calls[line.Index] = nil
+		if text := bytes.TrimSpace(lines.Bytes()); len(text) > 0 {
+			if err := s.settle(text, calls); err != nil {
+				return err
+			}
+			missing--
+		}
 	}
 	return nil
 }
 
-func (s *session) post(ctx context.Context, path string, body []byte, read func(*json.Decoder) error) *failure {
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	silence := time.AfterFunc(maxSilence, func() { cancel(errors.New("the router is silent")) })
-	defer silence.Stop()
-	var connected atomic.Bool
-	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}
-	request, err := s.request(httptrace.WithClientTrace(ctx, trace), path, body)
-	if err != nil {
-		// A local run has no token file while it restarts.
-		return &failure{err: err, temporary: errors.Is(err, fs.ErrNotExist)}
+func (s *session) settle(text []byte, calls []*call) error {
+	line := struct {
+		Reply
+		Index   int      `json:"index"`
+		Problem *Problem `json:"problem"`
+	}{Index: -1}
+	if err := json.Unmarshal(text, &line); err != nil {
+		return err
 	}
-	response, err := s.transport.RoundTrip(request)
-	if err != nil {
-		var untrusted *tls.CertificateVerificationError
-		return &failure{err: err, uncertain: connected.Load(), temporary: !errors.As(err, &untrusted)}
+	if line.Index < 0 || line.Index >= len(calls) || calls[line.Index] == nil {
+		return fmt.Errorf("unexpected index %d", line.Index)
 	}
-	defer response.Body.Close()
-	if response.StatusCode != http.StatusOK {
-		return rejection(response)
+	if one := calls[line.Index]; line.Problem == nil {
+		one.succeed(line.Reply)
+	} else {
+		one.fail(line.Problem.failure(), s.isRepeatable(one))
 	}
-	if err := read(json.NewDecoder(watchedReader{response.Body, silence})); err != nil {
-		return &failure{err: fmt.Errorf("incomplete response: %w", err), uncertain: true, temporary: true}
-	}
-	// Only a connection whose response has ended is used again.
-	_, _ = io.Copy(io.Discard, response.Body)
+	calls[line.Index] = nil
 	return nil
-}
-
-func (s *session) request(ctx context.Context, path string, body []byte) (*http.Request, error) {
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, s.url+path, bytes.NewReader(body))
-	if err != nil {
-		return nil, err
-	}
-	request.Header.Set("Content-Type", "application/x-ndjson")
-	if s.options.Token != nil {
-		token, err := s.options.Token()
-		if err != nil {
-			return nil, fmt.Errorf("no token: %w", err)
-		}
-		request.Header.Set("Authorization", "Bearer "+token)
-	}
-	return request, nil
-}
-
-// rejection trusts only a router's own problem. A proxy can answer 503 for a request that has run.
-func rejection(response *http.Response) *failure {
-	var problem Problem
-	err := json.NewDecoder(io.LimitReader(response.Body, maxProblemBytes)).Decode(&problem)
-	if err == nil && strings.HasPrefix(problem.Type, problemPrefix) {
-		return problem.failure()
-	}
-	status := response.StatusCode
-	return &failure{
-		err:       fmt.Errorf("status %d from a server that is no router", status),
-		uncertain: true,
-		temporary: status >= 500 || status == http.StatusRequestTimeout || status == http.StatusTooManyRequests,
-	}
-}
-
-type watchedReader struct {
-	io.Reader
-	silence *time.Timer
-}
-
-func (r watchedReader) Read(p []byte) (int, error) {
-	r.silence.Reset(maxSilence)
-	return r.Reader.Read(p)
 }

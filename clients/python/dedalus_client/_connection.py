@@ -1,112 +1,170 @@
+"""As much of HTTP/1.1 as a POST with a streamed response needs."""
+
 import contextlib
 import json
-import selectors
-import socket
-import ssl
-from collections.abc import Callable, Iterator
-from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
-from urllib.parse import SplitResult
+import re
+from http.client import HTTPException
 
+from . import _limits
 from ._errors import PROBLEM_PREFIX, AttemptError
+from ._options import Options
+from ._runtime import Runtime
+from ._stream import NoThreadError, Stream, evaluate
 
-_CONNECT_SECONDS = 5
-# A router writes a blank line every five seconds.
-_SILENCE_SECONDS = 15
-_PROBLEM_BYTES_MAX = 1 << 20
+_REQUEST = (
+    b"POST %s%s HTTP/1.1\r\nHost: %s\r\nContent-Type: application/x-ndjson\r\n"
+    b"%sContent-Length: %d\r\n\r\n%s"
+)
+_STATUS = re.compile(rb"http/1\.([01]) (\d{3})")
+_FRAMING = re.compile(rb"\r\n(content-length|transfer-encoding|connection):([^\r]*)")
+_CHUNK_SIZE = re.compile(rb"([0-9a-fA-F]{1,15})[ \t]*(?:;.*)?")
+_TOKEN = re.compile(r"[ -~]*")
 
 
 class Connection:
-    """An HTTP connection that knows whether a failed call has left this process."""
+    """Has one request at a time: `prepare`, `post`, and `read` until the body ends.
 
-    def __init__(
-        self,
-        url: SplitResult,
-        tls: ssl.SSLContext | Callable[[], ssl.SSLContext] | None,
-        token: Callable[[], str] | None,
-    ) -> None:
-        self._address = url.netloc
-        self._tls = tls
-        self._http = HTTPConnection(url.netloc, timeout=_CONNECT_SECONDS)
-        self._prefix = url.path.rstrip("/")
-        self._token = token
-        self._socket: socket.socket | None = None
-        self._interrupted = False
+    The caller closes it after any exception.
+    """
 
-    @contextlib.contextmanager
-    def post(self, path: str, body: bytes) -> Iterator[HTTPResponse]:
-        """Yield a successful response. All failures, also of reading it, raise AttemptError."""
-        headers = self._headers()
-        self._connect()
-        try:
-            self._http.request("POST", self._prefix + path, body, headers)
-            with self._http.getresponse() as response:
-                if response.status != 200:
-                    raise _rejection(response)
-                yield response
-        except Exception as error:
-            self.close()
-            if isinstance(error, AttemptError):
-                raise
-            raise AttemptError(error, uncertain=True, temporary=True) from error
+    def __init__(self, options: Options, runtime: Runtime) -> None:
+        self._options = options
+        self._runtime = runtime
+        self._stream = Stream(options, runtime)
+        self._authorization = b""
+        self._buffer = b""
+        self._status = 0
+        # The unread bytes of the body or of its current chunk. None means "until the stream ends".
+        self._unread: int | None = 0
+        self._has_chunks = False
+        self._is_reusable = False
 
-    def _headers(self) -> dict[str, str]:
-        headers = {"Content-Type": "application/x-ndjson"}
-        if self._token:
+    def is_open(self) -> bool:
+        return self._stream.is_open()
+
+    def is_complete(self) -> bool:
+        """Return whether the response has been read to its end."""
+        return self._unread == 0 and not self._has_chunks
+
+    async def prepare(self) -> None:
+        """Get the token and connect. If this fails, no request has left the process."""
+        if self._options.token:
             try:
-                headers["Authorization"] = "Bearer " + self._token().strip()
+                token = (await evaluate(self._options.token, self._options, self._runtime)).strip()
+                if not _TOKEN.fullmatch(token):
+                    raise ValueError("the token must be one line of ASCII text")
             except Exception as error:
                 # A local run has no token file while it restarts.
-                is_missing = isinstance(error, FileNotFoundError)
-                raise AttemptError(error, uncertain=False, temporary=is_missing) from error
-        return headers
-
-    def _connect(self) -> None:
+                temporary = isinstance(error, (FileNotFoundError, NoThreadError))
+                raise AttemptError(error, uncertain=False, temporary=temporary) from error
+            self._authorization = b"Authorization: Bearer %s\r\n" % token.encode()
+        if self._is_reusable and not self._buffer and self._stream.is_usable():
+            return
+        self.close()
         try:
-            if self._http.sock is None or _is_closed(self._http.sock):
-                self.close()
-                if self._tls:
-                    context = self._tls() if callable(self._tls) else self._tls
-                    self._http = HTTPSConnection(
-                        self._address, timeout=_CONNECT_SECONDS, context=context
-                    )
-                self._http.connect()
-                self._socket = self._http.sock
-                self._http.sock.settimeout(_SILENCE_SECONDS)
-            if self._interrupted:
-                raise ConnectionAbortedError("the client is closed")
-        except (OSError, ValueError, HTTPException) as error:
-            self.close()
+            await self._stream.connect()
+        except Exception as error:
             # An invalid host name and an untrusted certificate are ValueErrors.
-            raise AttemptError(
-                error, uncertain=False, temporary=not isinstance(error, ValueError)
-            ) from error
+            temporary = isinstance(error, OSError) and not isinstance(error, ValueError)
+            raise AttemptError(error, uncertain=False, temporary=temporary) from error
 
-    def interrupt(self) -> None:
-        """Make the current and all later calls fail. Any thread can call this."""
-        self._interrupted = True
-        if self._socket:
-            with contextlib.suppress(OSError):
-                # The override of a TLS socket would let another thread continue in plaintext.
-                socket.socket.shutdown(self._socket, socket.SHUT_RDWR)
+    async def post(self, path: bytes, body: bytes) -> None:
+        """Send a request, and read the head of a successful response."""
+        options = self._options
+        request = (options.prefix, path, options.authority, self._authorization, len(body), body)
+        try:
+            await self._stream.send(_REQUEST % request)
+        except ConnectionError:
+            # A server can reject a request and close the connection before it has read the body.
+            if await self._read_head() == 200:
+                raise
+            raise await self._rejection() from None
+        if await self._read_head() != 200:
+            raise await self._rejection()
+
+    async def _read_head(self) -> int:
+        while True:
+            head = (await self._read_until(b"\r\n\r\n")).lower()
+            if not (start := _STATUS.match(head)):
+                raise HTTPException("the response is not HTTP/1.1; check the URL's scheme and port")
+            self._status = int(start[2])
+            if self._status >= 200:
+                break
+        headers = dict(_FRAMING.findall(head))
+        self._has_chunks = b"chunked" in headers.get(b"transfer-encoding", b"")
+        if self._has_chunks or self._status in (204, 304):
+            self._unread = 0
+        elif (length := headers.get(b"content-length")) is None:
+            self._unread = None
+        elif length.strip().isdigit():
+            self._unread = int(length)
+        else:
+            raise HTTPException("the response has an invalid Content-Length")
+        self._is_reusable = (
+            start[1] == b"1"
+            and self._unread is not None
+            and b"close" not in headers.get(b"connection", b"")
+        )
+        return self._status
+
+    async def read(self) -> bytes:
+        """Return the next bytes of the body, or none at its end."""
+        if self._unread == 0 and not (self._has_chunks and await self._start_chunk()):
+            return b""
+        data = self._buffer or await self._stream.receive()
+        if self._unread is None:
+            self._buffer = b""
+            return data
+        if not data:
+            raise EOFError("the connection has closed during the response")
+        data, self._buffer = data[: self._unread], data[self._unread :]
+        self._unread -= len(data)
+        return data
+
+    async def read_document(self) -> bytes:
+        document = bytearray()
+        while data := await self.read():
+            document += data
+            if len(document) > _limits.DOCUMENT_BYTES_MAX:
+                raise HTTPException("the response is too long")
+        return bytes(document)
+
+    async def _start_chunk(self) -> bool:
+        """Read the size of a chunk. Return False after the last chunk and its trailers."""
+        # An empty line is the end of the previous chunk.
+        line = await self._read_until(b"\r\n") or await self._read_until(b"\r\n")
+        if not (size := _CHUNK_SIZE.fullmatch(line)):
+            raise HTTPException("the response has an invalid chunk")
+        self._unread = int(size[1], 16)
+        if self._unread == 0:
+            while await self._read_until(b"\r\n"):
+                pass
+            self._has_chunks = False
+        return self._has_chunks
+
+    async def _read_until(self, separator: bytes) -> bytes:
+        while (end := self._buffer.find(separator)) < 0:
+            if len(self._buffer) > _limits.HEAD_BYTES_MAX:
+                raise HTTPException("the head of the response is too long")
+            if not (data := await self._stream.receive()):
+                raise EOFError("the connection has closed before the end of the response")
+            self._buffer += data
+        found, self._buffer = self._buffer[:end], self._buffer[end + len(separator) :]
+        return found
+
+    async def _rejection(self) -> AttemptError:
+        """Trust only a router's own problem. A proxy can answer 503 for a request that has run."""
+        with contextlib.suppress(ValueError, LookupError, TypeError, HTTPException):
+            document = json.loads(await self.read_document())
+            if str(document["type"]).startswith(PROBLEM_PREFIX):
+                return AttemptError.of_problem(document)
+        return AttemptError(
+            HTTPException(f"status {self._status} from a server that is no router"),
+            uncertain=True,
+            temporary=self._status >= 500 or self._status in (408, 429),
+        )
 
     def close(self) -> None:
-        self._http.close()
-
-
-def _is_closed(idle: socket.socket) -> bool:
-    with selectors.DefaultSelector() as selector:
-        selector.register(idle, selectors.EVENT_READ)
-        return bool(selector.select(0))
-
-
-def _rejection(response: HTTPResponse) -> AttemptError:
-    """Trust only a router's own problem. A proxy can answer 503 for a request that has run."""
-    with contextlib.suppress(ValueError, LookupError, TypeError):
-        document = json.loads(response.read(_PROBLEM_BYTES_MAX))
-        if str(document["type"]).startswith(PROBLEM_PREFIX):
-            return AttemptError.of_problem(document)
-    return AttemptError(
-        HTTPException(f"status {response.status} from a server that is no router"),
-        uncertain=True,
-        temporary=response.status >= 500 or response.status in (408, 429),
-    )
+        self._stream.close()
+        self._buffer = b""
+        self._is_reusable = False

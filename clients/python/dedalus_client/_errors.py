@@ -46,3 +46,10 @@ class AttemptError(Exception):
         problem = ProblemError(document)
         uncertain = problem.status >= 500 and problem.kind not in ("stopping", "quota")
         return cls(problem, uncertain=uncertain, temporary=problem.status in (429, 503, 504))
+
+
+class ClosedError(ConnectionAbortedError):
+    """The cause with which the calls of a closed client end."""
+
+    def __init__(self, message: str = "the client is closed") -> None:
+        super().__init__(message)

@@ -1,15 +1,18 @@
+"""Sessions, retries and the lines of a batch (docs/reference/batches.md), for both clients."""
+
+import contextlib
 import json
 import random
-import threading
+import re
 import time
+from http.client import HTTPException
 
+from . import _limits
 from ._call import Call, Reply, millis
 from ._connection import Connection
-from ._errors import AttemptError
-
-# A wait and its retries end before a service forgets the answer, after 10 minutes.
-TIMEOUT_SECONDS_MAX = 240
-WAIT_SECONDS_MAX = 300
+from ._errors import AttemptError, ProblemError
+from ._options import Options
+from ._runtime import Runtime
 
 # A new session belongs to the router that the connection reaches by then.
 _AGE_SECONDS_MAX = 300
@@ -17,85 +20,131 @@ _ATTEMPT_SECONDS = 10
 _FIRST_PAUSE_SECONDS = 0.05
 _PAUSE_SECONDS_MAX = 1.0
 
+_NUMBER = re.compile("[0-9a-f]{32}")
+_DECODER = json.JSONDecoder()
+
 
 class Session:
     """Has one connection and one batch at a time, so the batch's first id is its `low`."""
 
-    def __init__(
-        self, connection: Connection, repeatable: frozenset[str], closed: threading.Event
-    ) -> None:
-        self.connection = connection
-        self._declared = self._repeatable = repeatable
-        self._closed = closed
-        self._number = ""
+    def __init__(self, options: Options, runtime: Runtime) -> None:
+        self.connection = Connection(options, runtime)
+        self._runtime = runtime
+        self._declared = self._repeatable = options.repeatable
+        self._number = b""
         self._opened = 0.0
         self._last_id = 0
 
-    def complete(self, calls: list[Call]) -> None:
-        """Send calls until all have ended."""
+    async def complete(self, calls: list[Call]) -> None:
+        """Send calls until all have ended or are cancelled.
+
+        The caller interrupts this at the last deadline, and then ends the remaining calls.
+        """
         if time.monotonic() - self._opened > _AGE_SECONDS_MAX:
-            self._number = ""
-        calls = [call for call in calls if call.future.set_running_or_notify_cancel()]
+            self._number = b""
         for call in calls:
             self._last_id += 1
             call.id = self._last_id
-        pause = _FIRST_PAUSE_SECONDS
-        while calls := self._unfinished(calls):
-            self._attempt(calls)
-            if self._unfinished(calls):
-                self._closed.wait(random.uniform(pause / 2, pause))
+        first, pause = calls[0], _FIRST_PAUSE_SECONDS
+        try:
+            await self._attempt(calls)
+            while calls := [call for call in calls if call.is_open()]:
+                await self._runtime.sleep(random.uniform(pause / 2, pause))
                 pause = min(2 * pause, _PAUSE_SECONDS_MAX)
+                await self._attempt(calls)
+        except BaseException:
+            self.connection.close()
+            raise
+        finally:
+            # Closing the connection ends a wait, but the router may notice that late.
+            if first.wait and not isinstance(first.outcome, (Reply, ProblemError)):
+                self._number = b""
 
-    def _unfinished(self, calls: list[Call]) -> list[Call]:
-        """End the calls that are overdue, and return the open ones."""
-        unfinished = []
-        for call in calls:
-            if call.future.done():
-                continue
-            if self._closed.is_set():
-                call.abandon(ConnectionAbortedError("the client is closed"))
-            elif call.remaining() <= 0:
-                call.abandon()
-            else:
-                unfinished.append(call)
-        return unfinished
-
-    def _attempt(self, calls: list[Call]) -> None:
-        missing = dict(enumerate(calls))
+    async def _attempt(self, calls: list[Call]) -> None:
+        missing: dict[int, Call] | None = None
         try:
             if not self._number:
-                self._open()
-            timeout = millis(max(map(self._timeout, calls)))
-            path = f"/v1/batch?session={self._number}&low={calls[0].id}&timeout={timeout}"
-            with self.connection.post(path, b"".join(call.line() for call in calls)) as response:
-                for line in map(json.loads, filter(bytes.strip, response)):
-                    call = missing[line["index"]]
-                    if "problem" in line:
-                        self._fail(call, AttemptError.of_problem(line["problem"]))
-                    else:
-                        reply = Reply(line.get("reply", ""), line["status"], line.get("fields", {}))
-                        call.future.set_result(reply)
-                    del missing[line["index"]]
-                if missing:
-                    raise EOFError("the response is incomplete")
-        except AttemptError as failure:
-            for call in missing.values():
-                self._fail(call, failure)
+                await self._open()
+            await self.connection.prepare()
+            # Connecting takes time, so only now is it known which calls are still wanted.
+            calls, timeout = self._select(calls)
+            if calls:
+                missing = dict(enumerate(calls))
+                query = (self._number, calls[0].id, millis(timeout))
+                await self.connection.post(
+                    b"/v1/batch?session=%s&low=%d&timeout=%dms" % query,
+                    b"".join([call.begin() for call in calls]),
+                )
+                await self._read(missing)
+        except Exception as error:
+            self.connection.close()
+            failure = _failure(error)
+            if missing is None:
+                failure.uncertain = False
+            for call in calls if missing is None else missing.values():
+                call.fail(failure, call.request in self._repeatable)
 
-    def _open(self) -> None:
-        try:
-            with self.connection.post("/v1/sessions", b"") as response:
-                opened = json.load(response)
-                self._repeatable = self._declared.union(opened["deduplicated"])
-                self._number, self._opened = opened["session"], time.monotonic()
-        except AttemptError as failure:
-            failure.uncertain = False
-            raise
+    async def _open(self) -> None:
+        await self.connection.prepare()
+        await self.connection.post(b"/v1/sessions", b"")
+        opened = json.loads(await self.connection.read_document())
+        if not _NUMBER.fullmatch(opened["session"]):
+            raise HTTPException("the server has returned no session")
+        self._repeatable = self._declared.union(opened["deduplicated"])
+        self._number, self._opened = opened["session"].encode(), time.monotonic()
 
-    def _timeout(self, call: Call) -> float:
-        """A call that cannot be retried gets all its time in one attempt."""
-        limit = _ATTEMPT_SECONDS if call.request in self._repeatable else TIMEOUT_SECONDS_MAX
-        return min(limit, call.remaining())
+    def _select(self, calls: list[Call]) -> tuple[list[Call], float]:
+        """Return the calls to send, and the time that the router gets for them."""
+        selected, timeout = [], 0.0
+        for call in calls:
+            if (remaining := call.remaining()) <= 0:
+                call.abandon()
+            elif call.is_open():
+                selected.append(call)
+                # A call that cannot be retried gets all its time in one attempt.
+                repeatable = call.request in self._repeatable
+                limit = _ATTEMPT_SECONDS if repeatable else _limits.TIMEOUT_SECONDS_MAX
+                timeout = max(timeout, min(limit, remaining))
+        return selected, timeout
 
-    def _fail(self, call: Call, failure: AttemptError) -> None:
-        call.fail(failure, call.request in self._repeatable)
+    async def _read(self, missing: dict[int, Call]) -> None:
+        """End the attempts of calls, and remove them from `missing`."""
+        pending = bytearray()
+        while missing:
+            if not (data := await self.connection.read()):
+                raise EOFError("the response is incomplete")
+            pending += data
+            if b"\n" in data:
+                *lines, pending = pending.split(b"\n")
+                for line in lines:
+                    if text := line.decode().strip():
+                        self._settle(text, missing)
+            if len(pending) > _limits.LINE_BYTES_MAX:
+                raise HTTPException("a line of the response is too long")
+            if missing and not any(call.is_open() for call in missing.values()):
+                raise ConnectionAbortedError("no call needs the rest of the response")
+        # Only a connection whose response has ended is used again.
+        if not self.connection.is_complete():
+            with contextlib.suppress(OSError, EOFError):
+                await self.connection.read()
+            if not self.connection.is_complete():
+                self.connection.close()
+
+    def _settle(self, text: str, missing: dict[int, Call]) -> None:
+        line = _DECODER.decode(text)
+        call = missing[line["index"]]
+        if "problem" in line:
+            call.fail(AttemptError.of_problem(line["problem"]), call.request in self._repeatable)
+        else:
+            call.end(Reply(line.get("reply", ""), line["status"], line.get("fields", {})))
+        del missing[line["index"]]
+
+
+def _failure(error: Exception) -> AttemptError:
+    if isinstance(error, AttemptError):
+        failure = error
+    else:
+        failure = AttemptError(error, uncertain=True, temporary=True)
+    if isinstance(failure.cause, TimeoutError) and not failure.cause.args:
+        failure.cause = TimeoutError("the router is silent")
+    return failure
