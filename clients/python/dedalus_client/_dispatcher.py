@@ -70,6 +70,7 @@ class Dispatcher:
         self._waits: set[_Batch] = set()
         self._next_dispatch: asyncio.Handle | None = None
         self._next_sweep: asyncio.Handle | None = None
+        self._is_closed = False
 
     def add(self, call: Call, deliver: Callable[[Outcome], None]) -> None:
         """Start a call. `deliver` gets its outcome, and must not block."""
@@ -95,16 +96,15 @@ class Dispatcher:
     async def close(self) -> None:
         for call in list(self._open):
             self.abandon(call, ClosedError())
-        try:
-            if tasks := [batch.task for batch in (*self._batches, *self._waits)]:
-                for task in tasks:
-                    task.cancel()
-                await asyncio.wait(tasks)
-        finally:
-            for handle in self._next_dispatch, self._next_sweep:
-                if handle:
-                    handle.cancel()
-            self._sessions.disconnect(0)
+        self._is_closed = True
+        for handle in self._next_dispatch, self._next_sweep:
+            if handle:
+                handle.cancel()
+        self._sessions.disconnect(0)
+        if batches := [*self._batches, *self._waits]:
+            for batch in batches:
+                batch.task.cancel()
+            await asyncio.wait([batch.task for batch in batches])
 
     def _ended(self, call: Call, outcome: Outcome) -> None:
         entry = self._open.pop(call)
@@ -166,7 +166,9 @@ class Dispatcher:
                 self.abandon(call, cause)
         if self._queue or self._queued_waits:
             self._dispatch_after(0)
-        if not self._next_sweep:
+        if self._is_closed:
+            batch.session.connection.close()
+        elif not self._next_sweep:
             self._sweep()
 
     def _sweep(self) -> None:

@@ -21,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The clients for Go and Python, against real routers. */
 @Timeout(300)
 class HttpClientsIT {
-  private static final List<String> LANGUAGES = List.of("go", "python");
-
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path work = Path.of("");
 
@@ -33,7 +31,7 @@ class HttpClientsIT {
   @Test
   void aServiceExecutesEachCallOnce() throws Exception {
     try (Running service = start(TestClient.COUNTERS.formatted(0))) {
-      for (String language : LANGUAGES) {
+      for (String language : ClientDriver.LIBRARIES) {
         try (FaultyProxy proxy = new FaultyProxy(service.url());
             TestClient client = TestClient.start(language, proxy.url(), 120)) {
           requireRetries(client, proxy, language);
@@ -100,7 +98,7 @@ class HttpClientsIT {
         component server { total@c(id, 9007199254740993) :~ add(c, id, _). }
         """;
     try (Running plain = start(program)) {
-      for (String language : LANGUAGES) {
+      for (String language : ClientDriver.LIBRARIES) {
         try (FaultyProxy proxy = new FaultyProxy(plain.url());
             TestClient client = TestClient.start(language, proxy.url(), 120)) {
           proxy.faults.addAll(List.of(Fault.UNAVAILABLE, Fault.TRUNCATED, Fault.BUSY));
@@ -117,7 +115,7 @@ class HttpClientsIT {
   @Tag("slow-clients")
   void retriesEndWithTheTimeout() throws Exception {
     try (Running service = start(TestClient.COUNTERS.formatted(0))) {
-      for (String language : LANGUAGES) {
+      for (String language : ClientDriver.LIBRARIES) {
         try (FaultyProxy proxy = new FaultyProxy(service.url());
             TestClient client = TestClient.start(language, proxy.url(), 10);
             TestClient lost = TestClient.start(language, "http://127.0.0.1:0", 1)) {

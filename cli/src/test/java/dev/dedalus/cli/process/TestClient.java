@@ -2,7 +2,7 @@ package dev.dedalus.cli.process;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.cli.process.ClientDriver.Outcome;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.client.DedalusClient;
@@ -10,22 +10,13 @@ import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.client.Retries;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /** The client library of one language. Those for Go and Python run in their driver programs. */
 sealed interface TestClient extends AutoCloseable {
@@ -73,20 +64,7 @@ sealed interface TestClient extends AutoCloseable {
               ClientSecurity.NONE,
               Retries.within(Duration.ofSeconds(timeoutSeconds))));
     }
-    List<String> words =
-        new ArrayList<>(
-            language.equals("go")
-                ? List.of("go", "run", "-trimpath", "./internal/driver")
-                : List.of("python3", "-B", "-m", "tests.driver"));
-    CliProcess.assumeInstalled(words.getFirst());
-    words.addAll(List.of(url, Integer.toString(timeoutSeconds)));
-    Stream.of(files).map(Path::toString).forEach(words::add);
-    ProcessBuilder driver =
-        new ProcessBuilder(words)
-            .directory(SOURCES.resolve(language).toFile())
-            .redirectError(ProcessBuilder.Redirect.INHERIT);
-    driver.environment().put("CGO_ENABLED", "0");
-    return new Driver(driver.start());
+    return new Driver(ClientDriver.start(language, url, timeoutSeconds, files));
   }
 
   record Java(DedalusClient client) implements TestClient {
@@ -108,47 +86,15 @@ sealed interface TestClient extends AutoCloseable {
     }
   }
 
-  final class Driver implements TestClient {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    private final Process process;
-    private final PrintStream input;
-    private final Map<Integer, CompletableFuture<String>> open = new ConcurrentHashMap<>();
-    private final AtomicInteger last = new AtomicInteger();
-
-    private Driver(Process process) {
-      this.process = process;
-      input = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
-      Thread.ofPlatform().daemon().start(this::read);
-    }
-
-    private void read() {
-      process
-          .inputReader()
-          .lines()
-          .map(line -> line.split(" ", 2))
-          .forEach(words ->
-              Objects.requireNonNull(open.remove(Integer.valueOf(words[0]))).complete(words[1]));
-      open.values().forEach(call -> call.complete("the driver has exited"));
-    }
-
+  record Driver(ClientDriver driver) implements TestClient {
     @Override
     public CompletableFuture<String> send(String request, Map<String, ?> fields, int waitSeconds) {
-      CompletableFuture<String> outcome = new CompletableFuture<>();
-      int number = last.incrementAndGet();
-      open.put(number, outcome);
-      input.println(
-          JSON.valueToTree(
-                  Map.of(
-                      "number", number, "request", request, "fields", fields, "wait", waitSeconds))
-              .toString());
-      return outcome;
+      return driver.start(request, fields, waitSeconds).outcome().thenApply(Outcome::summary);
     }
 
     @Override
     public void close() {
-      input.close();
-      process.onExit().orTimeout(1, TimeUnit.MINUTES).join();
+      driver.close();
     }
   }
 }
