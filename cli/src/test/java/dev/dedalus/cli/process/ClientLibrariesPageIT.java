@@ -44,6 +44,10 @@ class ClientLibrariesPageIT {
         Files.writeString(go.resolve("main.go"), blocks.get(2));
         requireStored(
             shell(go, "go mod init example\n" + blocks.get(way) + "go run . \"$1\"", store.url()));
+        if (way == 0) {
+          // A colleague has the repository, but neither the release files nor this module cache.
+          shell(go, "GOPROXY=off GOMODCACHE=\"$1\" go build", work + "/other-modules");
+        }
         Path python = Files.createDirectory(work.resolve("python" + way));
         Files.writeString(python.resolve("main.py"), blocks.get(5));
         requireStored(
@@ -53,6 +57,8 @@ class ClientLibrariesPageIT {
                     + blocks.get(3 + way)
                     + "python main.py \"$1\"",
                 store.url()));
+        Files.writeString(python.resolve("main.py"), blocks.get(6));
+        requireStored(shell(python, "v/bin/python main.py \"$1\"", store.url()));
       }
     }
   }
