@@ -1,6 +1,7 @@
 package dev.dedalus.cli.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -152,11 +154,11 @@ class ClientContractIT {
     Map<String, String> job = Map.of("name", "job of " + library);
     try (ClientDriver client = ClientDriver.start(library, service.url(), 120)) {
       awaitWaiters(0);
-      Call take = client.start("take", job, 300, new Style.Future(0));
+      Call take = client.start("take", job, 120, new Style.Future(0));
       awaitWaiters(1);
       client.cancel(take);
       var _ = take.await();
-      awaitWaiters(0);
+      assertTimeout(Duration.ofSeconds(60), () -> awaitWaiters(0), "the wait has run to its end");
 
       assertEquals("total 1", client.start("add", job, 0).await().summary());
       assertEquals("total 1", client.start("take", job, 5).await().summary());
