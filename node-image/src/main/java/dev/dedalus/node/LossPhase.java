@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.admin.transfer.PortReservation;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.process.ListenAddress;
@@ -11,6 +12,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.StandardSocketOptions;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -53,6 +55,9 @@ final class LossPhase implements Closeable {
   private static int reserve(Socket socket, int port) throws IOException {
     if (port != 0) {
       return port;
+    }
+    if (PortReservation.isExpected()) {
+      socket.setOption(StandardSocketOptions.SO_REUSEPORT, true);
     }
     socket.bind(ListenAddress.INTERNAL.withPort(0));
     return socket.getLocalPort();

@@ -175,7 +175,8 @@ final class TableRepair implements AutoCloseable {
     RepairRequest request =
         new RepairRequest(settings.plan(), settings.node().name(), peer.name(), action);
     try (RepairInput in =
-        RepairInput.open(addresses, request, settings.deployment(), settings.tls())) {
+        RepairInput.open(
+            addresses, request, settings.deployment(), settings.secret(), settings.tls())) {
       ChangeBuffer changes = new ChangeBuffer();
       for (Optional<WireInput> row = nextRow(in); row.isPresent(); row = nextRow(in)) {
         changes.add(relation, true, row.get());

@@ -1,5 +1,6 @@
 package dev.dedalus.transport;
 
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.FrameType;
@@ -41,21 +42,15 @@ public final class RepairInput extends InputStream {
     this.socket = socket;
   }
 
-  /** Sends a request with the deployment's identity, if there is one. */
+  /** Connects to the request's receiver, and sends the request with the deployment's identity. */
   public static RepairInput open(
       AddressBook addresses,
       RepairRequest request,
       Optional<DeploymentId> deployment,
+      Optional<TransferSecret> secret,
       Optional<PeerTls> tls)
       throws IOException {
     String claim = new PlanClaim(request.plan(), deployment).text();
-    return open(
-        addresses, new RepairRequest(claim, request.from(), request.to(), request.action()), tls);
-  }
-
-  /** Connects to the request's receiver and sends the request. */
-  static RepairInput open(AddressBook addresses, RepairRequest request, Optional<PeerTls> tls)
-      throws IOException {
     AddressBook.Address address =
         addresses.find(request.to()).orElseThrow(() -> new IOException("its address is unknown"));
     Socket socket = new Socket();
@@ -63,11 +58,14 @@ public final class RepairInput extends InputStream {
       InetAddress host = InetAddress.getAllByName(address.host())[0];
       socket.connect(new InetSocketAddress(host, address.port()), CONNECT_MILLIS_MAX);
       socket.setSoTimeout(RepairOutput.SILENCE_MILLIS_MAX);
+      if (secret.isPresent()) {
+        socket.getOutputStream().write(secret.get().line());
+      }
       if (tls.isPresent()) {
         socket = tls.get().secure(socket, request.to());
       }
       ByteBuf frame = Unpooled.buffer();
-      request.write(frame);
+      new RepairRequest(claim, request.from(), request.to(), request.action()).write(frame);
       frame.readBytes(socket.getOutputStream(), frame.readableBytes());
       return new RepairInput(socket, request.to(), tls);
     } catch (IOException unreachable) {

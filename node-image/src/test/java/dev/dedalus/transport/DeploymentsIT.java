@@ -64,7 +64,12 @@ class DeploymentsIT {
             IOException.class,
             () -> {
               try (RepairInput in =
-                  RepairInput.open(at(port), request, identity(deployment), Optional.empty())) {
+                  RepairInput.open(
+                      at(port),
+                      request,
+                      identity(deployment),
+                      Optional.empty(),
+                      Optional.empty())) {
                 var _ = in.read();
               }
             });

@@ -310,7 +310,8 @@ class PeerTlsIT {
     TestCredentials ofRouter = credentials(ROUTER);
     for (String claimed : List.of(A, ROUTER)) {
       RepairRequest request = new RepairRequest("plan", claimed, B, RepairRequest.Action.COPY);
-      try (RepairInput in = RepairInput.open(book, request, ofRouter.tls())) {
+      try (RepairInput in =
+          RepairInput.open(book, request, Optional.empty(), Optional.empty(), ofRouter.tls())) {
         assertEquals(
             "the sender may not ask for a repair",
             assertThrows(IOException.class, in::read).getMessage());
@@ -331,7 +332,10 @@ class PeerTlsIT {
         a.await(_ -> ofA.hasLogged(mismatch));
         RepairRequest request = new RepairRequest("plan", A, B, RepairRequest.Action.COPY);
         IOException refused =
-            assertThrows(IOException.class, () -> RepairInput.open(book, request, ofA.tls()));
+            assertThrows(
+                IOException.class,
+                () ->
+                    RepairInput.open(book, request, Optional.empty(), Optional.empty(), ofA.tls()));
         assertTrue(String.valueOf(refused.getMessage()).contains(mismatch));
         assertEquals(Epoch.NONE, server.run(network -> network.peer(A).epoch()));
         assertEquals(0, server.counters().connectionsRefused());
