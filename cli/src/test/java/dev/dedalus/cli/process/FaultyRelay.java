@@ -89,6 +89,9 @@ final class FaultyRelay implements AutoCloseable {
           int count = awaitPassage(isResponse, length - at);
           to.getOutputStream().write(buffer, at, count);
           at += count;
+          if (at < length) {
+            Thread.sleep(100);
+          }
         }
       }
     } catch (IOException | InterruptedException _) {
@@ -108,11 +111,7 @@ final class FaultyRelay implements AutoCloseable {
     if (mode == Mode.DOWN) {
       throw new IOException("the relay is down");
     }
-    if (mode == Mode.TRICKLING && isResponse) {
-      wait(100);
-      return 1;
-    }
-    return length;
+    return mode == Mode.TRICKLING && isResponse ? 1 : length;
   }
 
   private void close(Socket socket) {
