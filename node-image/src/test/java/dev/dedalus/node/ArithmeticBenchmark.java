@@ -46,7 +46,7 @@ class ArithmeticBenchmark {
           ratios[trial] = ratio(pair, MEASURED_NANOS);
         }
         Arrays.sort(ratios);
-        System.out.printf(
+        System.err.printf(
             Locale.ROOT,
             "%-28s %.3f (%.3f to %.3f)%n",
             name,

@@ -17,7 +17,8 @@ public final class AdviceText {
     List<String> paragraphs = new ArrayList<>();
     if (!tuning.advice().isEmpty()) {
       paragraphs.add(
-          "Suggested edits, with predicted speed-ups over the unoptimized program; `dedalus tune` shows and applies them");
+          "Suggested edits, with predicted speed-ups over the unoptimized program;"
+              + " `dedalus tune` shows and applies them");
     }
     for (Advice one : tuning.advice()) {
       List<String> lines =

@@ -8,7 +8,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /** A TCP relay in front of a router, which fails as a network or a router can. */
 final class FaultyRelay implements AutoCloseable {
@@ -36,7 +38,7 @@ final class FaultyRelay implements AutoCloseable {
 
   FaultyRelay(InetSocketAddress router) throws IOException {
     this.router = router;
-    Thread.startVirtualThread(this::accept);
+    Thread.ofPlatform().daemon().start(this::accept);
   }
 
   String url() {
@@ -59,7 +61,7 @@ final class FaultyRelay implements AutoCloseable {
         Socket client = server.accept();
         sockets.add(client);
         accepted.incrementAndGet();
-        Thread.startVirtualThread(() -> relay(client));
+        Thread.ofPlatform().daemon().start(() -> relay(client));
       } catch (IOException _) {
         // The relay is closed.
       }
@@ -74,7 +76,7 @@ final class FaultyRelay implements AutoCloseable {
     } catch (IOException _) {
       close(upstream);
     }
-    Thread.startVirtualThread(() -> copy(upstream, client, true));
+    Thread.ofPlatform().daemon().start(() -> copy(upstream, client, true));
     copy(client, upstream, false);
   }
 
@@ -90,7 +92,7 @@ final class FaultyRelay implements AutoCloseable {
           to.getOutputStream().write(buffer, at, count);
           at += count;
           if (at < length) {
-            Thread.sleep(100);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
           }
         }
       }

@@ -49,7 +49,8 @@ public record PlanSpec(
         String move,
     @JsonPropertyDescription(
             "Whether a user has approved the plan. Approval matters with `spec.plan.approval:"
-                + " Manual`, and for a change of rules that could make replicas diverge. Set this field with `kubectl dedalus approve`."
+                + " Manual`, and for a change of rules that could make replicas diverge."
+                + " Set this field with `kubectl dedalus approve`."
                 + " Only a plan in the state `Proposed` can be approved, and an approval cannot be"
                 + " withdrawn.")
         @Nullable Boolean approved) {

@@ -4,6 +4,7 @@ import dev.dedalus.admin.health.MetricsText;
 import dev.dedalus.admin.health.ProcessHealth;
 import dev.dedalus.admin.health.Readiness;
 import dev.dedalus.admin.watch.HealthReading;
+import dev.dedalus.crds.resource.ProcessContainer;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.placement.Shard;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -157,8 +158,7 @@ public final class SimulatedLoad {
 
   /** The rate at which the reference router reaches a pod's CPU limit. */
   private static double capacity(Pod router) {
-    Quantity limit =
-        router.getSpec().getContainers().getFirst().getResources().getLimits().get("cpu");
+    Quantity limit = ProcessContainer.of(router.getSpec()).getResources().getLimits().get("cpu");
     double cores = limit == null ? 1 : limit.getNumericalAmount().doubleValue();
     List<ReferenceLoad> rows = ReferenceLoad.sweep("unlimited", "router");
     for (int i = 1; i < rows.size(); i++) {
