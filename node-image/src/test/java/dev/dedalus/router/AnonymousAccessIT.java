@@ -75,6 +75,24 @@ class AnonymousAccessIT extends SecuredRouterFixture {
   }
 
   @Test
+  void eachRequestOfAConnectionNeedsATokenThatIsStillValid() throws IOException {
+    admit(false, true);
+    String valid = command("Authorization: Bearer " + TOKEN + "\r\n", "x");
+    try (RawSocket other = new RawSocket(router.port());
+        RawSocket revoked = new RawSocket(router.port())) {
+      assertStatus(200, other.send(valid).readTo("}}"));
+      assertStatus(401, other.send(command("Authorization: Bearer other\r\n", "x")).readAll());
+
+      assertStatus(200, revoked.send(valid).readTo("}}"));
+      List<String> hashes = List.of(AccessFile.hash("next"));
+      AccessFile rotated = new AccessFile(Optional.empty(), hashes, List.of(), false, true);
+      Files.writeString(files.directory.resolve("access.json"), rotated.toJson());
+      reload();
+      assertStatus(401, revoked.send(valid).readAll());
+    }
+  }
+
+  @Test
   void aRetryAcrossTheSwitchHasTheSameSession() throws IOException {
     String key = "Idempotency-Key: once\r\n";
     admit(true, true);

@@ -27,6 +27,11 @@ public final class ConnectionAccess {
 
   private int generation;
 
+  /** The binding's token of an earlier HTTP request, so that the next one needs no hash. */
+  private @Nullable String bindingToken;
+
+  private int bindingGeneration;
+
   /** Whether the port has TLS, and the client does not use it. */
   private boolean isPlaintext;
 
@@ -96,8 +101,16 @@ public final class ConnectionAccess {
 
   /** Returns the caller that the token of one HTTP request identifies. */
   public Verdict callerOf(String bearerToken) {
-    var _ = control.refresh();
-    return admit(control.verifyToken(bearerToken));
+    int latest = control.refresh();
+    if (bindingGeneration == latest && bearerToken.equals(bindingToken)) {
+      return admit(Caller.BINDING);
+    }
+    Verdict verdict = control.verifyToken(bearerToken);
+    if (verdict.equals(Caller.BINDING)) {
+      bindingToken = bearerToken;
+      bindingGeneration = latest;
+    }
+    return admit(verdict);
   }
 
   /** Returns the verdict on a request that has arrived, and counts it if it is insecure. */
