@@ -118,8 +118,8 @@ class DevIT {
               .value("cents"));
       assertLinesMatch(
           List.of(
-              "credit(1, 9, 20) 2 [8]",
-              "credit(9, 1, 20) 0 [9]",
+              "credit{account: 1, payer: 9, cents: 20} 2 [8]",
+              "credit{account: 9, payer: 1, cents: 20} 0 [9]",
               "pay.* 2 \\[5, 6, 7]",
               "fired gifts.* 3 \\[4]",
               "open.* 2 \\[1, 2, 3]"),
