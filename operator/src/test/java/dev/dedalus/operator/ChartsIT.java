@@ -39,21 +39,21 @@ class ChartsIT {
     new OperatorFixture(cluster, "charts").close(); // installs the CRDs, for the short name "ded"
     List<String> teams = List.of("team-one", "team-two");
     teams.forEach(team -> cluster.kubectl("create", "namespace", team));
-    install("team-one", "null");
-    assertRefused("only-one-dedalus-operator", "team-two", "null");
-    install("team-one", "{team-one}");
-    assertRefused("only-one-dedalus-operator", "team-two", "{team-one}");
-    assertRefused("team-one/dedalus-operator already watches", "team-two", "null");
+    install("team-one", "[]");
+    assertRefused("only-one-dedalus-operator", "team-two", "[]");
+    install("team-one", "[\"team-one\"]");
+    assertRefused("only-one-dedalus-operator", "team-two", "[\"team-one\"]");
+    assertRefused("team-one/dedalus-operator already watches", "team-two", "[]");
 
-    install("team-two", "{team-two}");
+    install("team-two", "[\"team-two\"]");
     for (String team : teams) {
       String account = "--as=system:serviceaccount:" + team + ":dedalus-operator";
       assertEquals(
           "yes", cluster.kubectl("auth", "can-i", "list", "ded", "-n", team, account).strip());
       cluster.helm("uninstall", "dedalus-operator", "--namespace=" + team);
     }
-    install("team-one", "{team-one}");
-    install("team-one", "null");
+    install("team-one", "[\"team-one\"]");
+    install("team-one", "[]");
     cluster.helm("uninstall", "dedalus-operator", "--namespace=team-one");
     teams.forEach(team -> cluster.kubectl("delete", "namespace", team));
   }
@@ -65,7 +65,7 @@ class ChartsIT {
         "dedalus-operator",
         CHART.toString(),
         "--namespace=" + team,
-        "--set=watchNamespaces=" + watched);
+        "--set-json=watchNamespaces=" + watched);
   }
 
   private void assertRefused(String cause, String team, String watched) {
