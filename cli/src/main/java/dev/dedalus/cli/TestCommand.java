@@ -1,22 +1,27 @@
 package dev.dedalus.cli;
 
+import dev.dedalus.cli.input.TextFile;
 import dev.dedalus.cli.table.TestJson;
 import dev.dedalus.cli.table.TestText;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.inputs.Inputs;
+import dev.dedalus.inputs.ManifestInputs;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.semantics.check.TestVariants;
+import dev.dedalus.syntax.SourceText;
 import dev.dedalus.testing.Explorer;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
 import dev.dedalus.testing.service.GeneratedTest;
 import dev.dedalus.trace.RecordedRun;
+import dev.dedalus.trace.RuleSources;
 import dev.dedalus.trace.TraceHeading;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,7 +171,11 @@ final class TestCommand implements Callable<Integer> {
       if (recorded.isPresent()) {
         String command = repeatCommand(result.name(), TestText.repeatOption(result).orElseThrow());
         Optional<String> reason = Optional.of(failure.get().reason());
-        trace.write(recorded.get(), new TraceHeading(result.name(), reason, command), terminal);
+        trace.write(
+            recorded.get(),
+            new TraceHeading(result.name(), reason, command),
+            sources(placement.program()),
+            terminal);
         return;
       }
     }
@@ -183,7 +192,17 @@ final class TestCommand implements Callable<Integer> {
             .map(word -> Explorer.record(placement, first, word))
             .orElseGet(() -> TestRunner.record(placement, first, seeds.first())),
         new TraceHeading(first.name(), reason, repeatCommand(first.name(), option)),
+        sources(placement.program()),
         terminal);
+  }
+
+  private RuleSources sources(CheckedProgram program) throws CommandException {
+    SourceText file = TextFile.read(source.file());
+    Optional<Integer> linesBefore = ManifestInputs.linesBeforeProgram(file);
+    return new RuleSources(
+        linesBefore.isPresent() ? file.name() : program.source().file(),
+        linesBefore.orElse(0),
+        program.service().map(ReplicatedService::written));
   }
 
   private String repeatCommand(String test, String option) {

@@ -4,6 +4,7 @@ import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.trace.ExplainedRun;
 import dev.dedalus.trace.RecordedRun;
+import dev.dedalus.trace.RuleSources;
 import dev.dedalus.trace.TraceHeading;
 import dev.dedalus.trace.TraceHtml;
 import dev.dedalus.trace.TraceJson;
@@ -50,9 +51,9 @@ final class TraceOption {
   }
 
   /** Writes each file, and reports that on standard error. */
-  void write(RecordedRun recorded, TraceHeading heading, Terminal terminal)
+  void write(RecordedRun recorded, TraceHeading heading, RuleSources sources, Terminal terminal)
       throws CommandException {
-    ExplainedRun run = ExplainedRun.of(recorded);
+    ExplainedRun run = ExplainedRun.of(recorded, sources);
     for (Path file : files) {
       try {
         if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {

@@ -66,6 +66,16 @@ public final class ManifestInputs {
         Supplier::get);
   }
 
+  /** Returns the number of a manifest's lines above its inline program, if that is a block. */
+  public static Optional<Integer> linesBeforeProgram(SourceText source) {
+    return ManifestReader.read(source.name(), source.text())
+        .manifest()
+        .flatMap(manifest ->
+            Optional.ofNullable(manifest.protocol().spec().program().inline())
+                .flatMap(inline -> InlineProgram.find(source, manifest, inline)))
+        .map(found -> found.firstLine() - 1);
+  }
+
   /**
    * Returns the inputs of a manifest for a program that is already checked; empty if they do not
    * fit together.

@@ -1,9 +1,13 @@
 package dev.dedalus.semantics;
 
+import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.TestProperties;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A checked test of a program: what happens, and what must hold when all is quiet.
@@ -44,6 +48,21 @@ public record ScriptedTest(
   /** Returns the channel on which an observer sends the rows of a property. */
   public static String channel(TestProperties.Property property) {
     return property.relation() + GeneratedNames.MARK + "property";
+  }
+
+  /** Whether an observer has the rules that the checker gives to a test without assertions. */
+  public static boolean checksOnlyReplies(CheckedProgram observer) {
+    Declaration.Component test =
+        observer.source().declarations(Declaration.Component.class).getFirst();
+    return test.statements(Declaration.RuleStatement.class).stream()
+        .anyMatch(one ->
+            one.rule().head().relation().equals("pre") && one.span().hasSameStart(test.span()));
+  }
+
+  /** Describes a row of {@code pre} of such an observer: a request's name, client and id. */
+  public static String unanswered(Row row, Function<Value, String> values) {
+    return "request %s of %s, `%s`, got no reply"
+        .formatted(row.get(2), values.apply(row.get(1)), ((Value.StringValue) row.get(0)).value());
   }
 
   /** Returns the script's {@code clients} statement. */

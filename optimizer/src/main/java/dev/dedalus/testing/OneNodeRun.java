@@ -234,7 +234,9 @@ final class OneNodeRun {
   }
 
   private Fact transact(Fact request) {
-    narration.request(() -> show(request), request, Optional.empty());
+    if (!model.isBackground(request)) {
+      narration.request(() -> show(request), request, Optional.empty());
+    }
     boolean isRead = model.request(request.relation()).isRead();
     latest = isRead ? latest : latest.next(latest.now());
     ServiceModel.Outcome outcome = model.execute(state, request, latest);
@@ -293,8 +295,7 @@ final class OneNodeRun {
   }
 
   private String show(Fact request) {
-    return (model.isBackground(request) ? "" : names.show(request.row().get(0)) + ": ")
-        + title(request);
+    return names.show(request.row().get(0)) + ": " + title(request);
   }
 
   private String title(Fact request) {

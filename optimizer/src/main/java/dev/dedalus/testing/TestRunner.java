@@ -232,8 +232,7 @@ public final class TestRunner {
               Optional.of(recorded));
       case RunOutcome.Quiet quiet -> {
         List<Row> lacking = quiet.observation().lacking();
-        List<String> rows =
-            lacking.stream().limit(ROWS_MAX).map(row -> "pre" + clients.show(row)).toList();
+        List<String> rows = lacking.stream().limit(ROWS_MAX).map(this::offence).toList();
         yield new TestResult.Failure(
             Optional.of(seed),
             reason(test, lacking.size() - rows.size()),
@@ -245,15 +244,23 @@ public final class TestRunner {
     };
   }
 
+  private String offence(Row row) {
+    return ScriptedTest.checksOnlyReplies(test.observer())
+        ? ScriptedTest.unanswered(row, clients::show)
+        : "pre" + clients.show(row);
+  }
+
   private Trace newTrace() {
     return new Trace(functions.placement(), clients, keys);
   }
 
   /** Returns why the final state fails a test. */
   static String reason(ScriptedTest test, int omittedRows) {
-    return (test.forbidding()
-            ? "there must be no row of `pre`"
-            : "rows of `pre` without their row of `post`")
+    String lacking =
+        ScriptedTest.checksOnlyReplies(test.observer())
+            ? "requests are not answered"
+            : "rows of `pre` without their row of `post`";
+    return (test.forbidding() ? "there must be no row of `pre`" : lacking)
         + (omittedRows > 0 ? ", " + omittedRows + " more than these" : "");
   }
 

@@ -31,7 +31,9 @@ record Derivation(
     RECOVERED("recovered from disk at a restart"),
     CONSTANT("a built-in relation or a `fact`"),
     ROWS("a message that consists of these rows"),
+    UPDATES("the stored row with these updates"),
     BUILT_IN("sent by the service itself or its router"),
+    UNANSWERED("every request of a test without assertions must get a reply"),
     OBSERVED("observed by the test"),
     UNKNOWN("the derivation is not available");
 

@@ -3,6 +3,7 @@ package dev.dedalus.trace;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Fact;
@@ -24,7 +25,18 @@ final class Desugared {
       List.of(
           GeneratedNames.best(""), GeneratedNames.SEEN, GeneratedNames.ROW, GeneratedNames.HEAD);
 
+  /** The relations in which a service combines several updates of a row. */
+  private static final List<String> COMBINING =
+      List.of("self::updated::", "self::set::", "self::next::");
+
+  private static final String UPDATE = "self::update::";
+
   private Desugared() {}
+
+  /** Whether a row of the relation stands for the updates and the stored row that it reads. */
+  static boolean combinesUpdates(String relation) {
+    return COMBINING.stream().anyMatch(relation::startsWith);
+  }
 
   /** Whether each row of the relation only stands for the first fact from which it is derived. */
   static boolean isView(String relation) {
@@ -37,9 +49,12 @@ final class Desugared {
 
   /** Returns the relation that the program names instead. */
   static String written(String relation) {
+    if (relation.startsWith(UPDATE)) {
+      return "update";
+    }
     return isGenerated(relation)
         ? relation.substring(0, relation.lastIndexOf(GeneratedNames.MARK))
-        : relation;
+        : Handling.shown(relation);
   }
 
   /** Prints the head of a rule. The row of a message has its location first. */

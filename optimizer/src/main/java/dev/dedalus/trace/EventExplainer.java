@@ -11,6 +11,8 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ObservedRelations;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.trace.Derivation.Origin;
 import dev.dedalus.trace.NodeHistory.StepRows;
 import dev.dedalus.trace.TraceEvent.Step;
@@ -37,6 +39,7 @@ final class EventExplainer {
   private final Placement placement;
   private final CheckedProgram program;
   private final DerivationList derivations;
+  private final RuleSources sources;
   private final RowText text;
   private final Set<String> routerChannels;
   private final Map<String, PartRules> rules = new HashMap<>();
@@ -57,7 +60,8 @@ final class EventExplainer {
 
   private record ShardNode(Shard shard, PhysicalNode node) {}
 
-  EventExplainer(RecordedRun run, DerivationList derivations) {
+  EventExplainer(RecordedRun run, RuleSources sources, DerivationList derivations) {
+    this.sources = sources;
     this.placement = run.placement();
     this.program = placement.program();
     this.derivations = derivations;
@@ -73,8 +77,7 @@ final class EventExplainer {
     StepRows rows = StepRows.empty();
     switch (entry.event()) {
       case TraceEvent.Request request -> {
-        boolean hasClient = !request.request().row().get(0).equals(Value.ClientValue.NOBODY);
-        sends.add(leaf(text.of(request.request()), hasClient ? Origin.REQUEST : Origin.BUILT_IN));
+        sends.add(leaf(text.of(request.request()), Origin.REQUEST));
         clientMessages.put(request.request(), sends.getFirst());
         requests.put(new Sending(request.request(), request.to()), sends.getFirst());
       }
@@ -164,7 +167,7 @@ final class EventExplainer {
     }
     PartRules part =
         rules.computeIfAbsent(
-            process.node().part(), name -> new PartRules(program, placement.part(name)));
+            process.node().part(), name -> new PartRules(program, placement.part(name), sources));
     histories.put(process, new NodeHistory(part, derivations, text, start.constants()));
   }
 
@@ -182,6 +185,14 @@ final class EventExplainer {
   }
 
   private int arrival(ShardNode process, Fact fact) {
+    if (text.isBackground(fact)) {
+      Message message =
+          new Message(fact.relation(), process.node().logical(), RowText.fields(fact));
+      Origin origin = fact.relation().startsWith(Handling.FIRED) ? Origin.TIMER : Origin.BUILT_IN;
+      int id = inFlight.take(process.shard(), message).orElseGet(() -> leaf(text.of(fact), origin));
+      clientMessages.put(fact, id);
+      return id;
+    }
     Optional<Relation> relation = placement.relation(process.node().component(), fact.relation());
     if (relation.filter(one -> one.kind() == Relation.Kind.TIMER).isEmpty()) {
       return arrival(
@@ -244,7 +255,7 @@ final class EventExplainer {
       return violation.rows().stream().map(row -> leaf(text.of(row), Origin.UNKNOWN)).toList();
     }
     Placement observer = violation.observer();
-    PartRules assertions = new PartRules(observer.program(), observer.parts().getFirst());
+    PartRules assertions = new PartRules(observer.program(), observer.parts().getFirst(), sources);
     NodeHistory test =
         new NodeHistory(assertions, derivations, text, violation.start().constants());
     Map<Fact, IntSupplier> told = new HashMap<>();
@@ -252,7 +263,23 @@ final class EventExplainer {
     for (Tick tick : violation.ticks().get()) {
       test.enter(event, told, tick);
     }
-    return violation.rows().stream().map(test::explain).toList();
+    boolean isImplied = ScriptedTest.checksOnlyReplies(observer.program());
+    return violation.rows().stream().map(row -> offence(test, row, isImplied)).toList();
+  }
+
+  /** Explains an offending row. A row of {@code pre} offends because {@code post} lacks it. */
+  private int offence(NodeHistory test, Fact row, boolean isImplied) {
+    int id = test.explain(row);
+    if (!row.relation().equals("pre")) {
+      return id;
+    }
+    return isImplied
+        ? derivations.add(
+            ScriptedTest.unanswered(row.row(), text::of),
+            event,
+            Origin.UNANSWERED,
+            derivations.get(id).premises())
+        : test.explainAbsence(new Fact("post", row.row()), id).orElse(id);
   }
 
   /** Returns the derivation of a request, a reply, or a node's row that the test's rules read. */

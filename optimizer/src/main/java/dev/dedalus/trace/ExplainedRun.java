@@ -5,6 +5,7 @@ import dev.dedalus.placement.Placement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** A recorded run with the derivation of each row and message. */
 public final class ExplainedRun {
@@ -12,10 +13,10 @@ public final class ExplainedRun {
   private final DerivationList derivations;
   private final List<ExplainedEvent> events = new ArrayList<>();
 
-  private ExplainedRun(RecordedRun run) {
+  private ExplainedRun(RecordedRun run, RuleSources sources) {
     this.run = run;
     this.derivations = new DerivationList(run.limits());
-    EventExplainer explainer = new EventExplainer(run, derivations);
+    EventExplainer explainer = new EventExplainer(run, sources, derivations);
     for (RecordedRun.Entry entry : run.entries()) {
       events.add(explainer.explain(events.size(), entry));
     }
@@ -23,7 +24,12 @@ public final class ExplainedRun {
 
   /** Finds all derivations, which can take some seconds. */
   public static ExplainedRun of(RecordedRun run) {
-    return new ExplainedRun(run);
+    return of(run, new RuleSources(run.placement().program().source().file(), 0, Optional.empty()));
+  }
+
+  /** The same with the author's own lines and rules. */
+  public static ExplainedRun of(RecordedRun run, RuleSources sources) {
+    return new ExplainedRun(run, sources);
   }
 
   List<ExplainedEvent> events() {

@@ -3,6 +3,7 @@ package dev.dedalus.trace;
 import dev.dedalus.evaluate.ir.Catalog.Role;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.trace.Derivation.Origin;
 import dev.dedalus.trace.PartRules.Match;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,8 +111,16 @@ final class NodeHistory {
       Fact fact = change.fact();
       // A generated relation is explained only when a rule reads it.
       if (change.role() == Role.RELATION
-          ? Desugared.isGenerated(fact.relation())
+          ? Desugared.isGenerated(fact.relation()) || Desugared.combinesUpdates(fact.relation())
           : fact.relation().endsWith(GeneratedNames.SEEN)) {
+        continue;
+      }
+      if (change.role() == Role.SEND && fact.relation().startsWith(Handling.SENT)) {
+        // On one node, a service sends a message by writing it.
+        Row fields = fact.row().slice(1, fact.row().arity());
+        sent.put(
+            new Fact(Handling.shown(fact.relation()), fact.row()),
+            derive(Rule.Kind.NEXT, new Fact(fact.relation(), fields)));
         continue;
       }
       if (change.role() == Role.NEXT) {
@@ -254,7 +264,7 @@ final class NodeHistory {
 
   private Derivation describe(Fact fact, Match match) {
     CheckedRule rule = match.rule();
-    List<Fact> facts = match.facts();
+    List<Fact> facts = match.facts().stream().flatMap(this::withoutCombining).distinct().toList();
     int listed = Math.min(facts.size(), derivations.premisesMax());
     List<Integer> premises = facts.stream().limit(listed).map(this::explain).distinct().toList();
     int omitted = facts.size() - listed;
@@ -275,6 +285,10 @@ final class NodeHistory {
       return new Derivation(
           head, event, Origin.ROWS, Optional.empty(), premises, List.of(), omitted);
     }
+    if (match.facts().stream().map(Fact::relation).anyMatch(Desugared::combinesUpdates)) {
+      return new Derivation(
+          head, event, Origin.UPDATES, Optional.empty(), premises, List.of(), omitted);
+    }
     List<String> conditions =
         match.solutions().stream()
             .limit(derivations.premisesMax())
@@ -284,6 +298,38 @@ final class NodeHistory {
             .toList();
     return new Derivation(
         head, event, Origin.RULE, Optional.of(rules.source(rule)), premises, conditions, omitted);
+  }
+
+  private Stream<Fact> withoutCombining(Fact fact) {
+    return Desugared.combinesUpdates(fact.relation())
+        ? search(Rule.Kind.NOW, fact).stream()
+            .flatMap(match -> match.facts().stream())
+            .flatMap(this::withoutCombining)
+        : Stream.of(fact);
+  }
+
+  /**
+   * Explains why a row is absent from the current tick, if a negation is the reason.
+   *
+   * @param demand the derivation of the row that calls for the absent one
+   */
+  Optional<Integer> explainAbsence(Fact absent, int demand) {
+    try {
+      return rules
+          .blocked(absent, rows, derivations.newSearch())
+          .map(blocked ->
+              new Derivation(
+                  derivations.cut("no " + text.of(absent)),
+                  event,
+                  Origin.RULE,
+                  Optional.of(rules.source(blocked.rule())),
+                  List.of(explain(blocked.row()), demand),
+                  List.of(),
+                  0))
+          .map(derivations::add);
+    } catch (DerivationList.SearchLimitException _) {
+      return Optional.empty();
+    }
   }
 
   private static boolean isSameReason(Derivation one, Derivation other) {

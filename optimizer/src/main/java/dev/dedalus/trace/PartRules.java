@@ -4,10 +4,8 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Stratification;
-import dev.dedalus.syntax.IncludedText;
-import dev.dedalus.syntax.Printer;
+import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
-import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.trace.BodySearch.Solution;
 import dev.dedalus.trace.Derivation.SourceRule;
@@ -18,12 +16,14 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** The rules of one part, for finding those that derive a given row. */
 final class PartRules {
   private final CheckedProgram program;
+  private final RuleSources author;
   private final Bindings unbound;
   private final Map<Head, List<CheckedRule>> byHead = new HashMap<>();
   private final Map<String, Set<String>> recursive = new HashMap<>();
@@ -38,7 +38,11 @@ final class PartRules {
     }
   }
 
-  PartRules(CheckedProgram program, Part part) {
+  /** A rule, and a row that one of its negations matches. */
+  record Blocked(CheckedRule rule, Fact row) {}
+
+  PartRules(CheckedProgram program, Part part, RuleSources author) {
+    this.author = author;
     this.program = program;
     this.unbound = Bindings.none(program);
     for (CheckedRule rule : part.rules()) {
@@ -71,13 +75,41 @@ final class PartRules {
   }
 
   SourceRule source(CheckedRule rule) {
-    return sources.computeIfAbsent(
-        rule,
-        none -> {
-          Span span = rule.shown().span();
-          String file = span.included().map(IncludedText::name).orElse(program.source().file());
-          return new SourceRule(file, span.line(), Printer.print(rule.shown()));
-        });
+    return sources.computeIfAbsent(rule, _ -> author.of(rule.shown()));
+  }
+
+  /**
+   * Finds a rule that would derive an absent row, but for the rows that one of its negations
+   * matches.
+   */
+  Optional<Blocked> blocked(Fact absent, TickRows rows, Runnable visit) {
+    List<Blocked> found = new ArrayList<>();
+    for (CheckedRule rule : of(Rule.Kind.NOW, absent.relation())) {
+      Bindings known = unbound.match(columns(rule), absent.row().values(), (_, _) -> {});
+      List<BodyItem> positive =
+          rule.rule().body().stream().filter(item -> !isNegated(item)).toList();
+      for (BodyItem item : rule.rule().body()) {
+        if (known != null
+            && found.isEmpty()
+            && item instanceof BodyItem.Literal no
+            && isNegated(no)) {
+          List<BodyItem> body = new ArrayList<>(positive);
+          body.add(BodyItem.Literal.of(no.relation(), no.arguments(), no.span()));
+          Predicate<Solution> blocks =
+              solution ->
+                  yields(columns(rule), solution.bindings(), absent.row())
+                      && found.add(new Blocked(rule, solution.facts().getLast()));
+          var _ = new BodySearch(rows, program.functions(), visit, body, blocks).run(known);
+        }
+      }
+    }
+    return found.stream().findFirst();
+  }
+
+  private boolean isNegated(BodyItem item) {
+    return item instanceof BodyItem.Literal literal
+        && literal.negated()
+        && !program.functions().containsKey(literal.relation());
   }
 
   /**

@@ -3,6 +3,8 @@ package dev.dedalus.trace;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RejectReply;
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -24,7 +26,22 @@ record RowText(CheckedProgram program, Function<Value, String> values) {
   }
 
   String of(Fact fact) {
-    return RejectReply.shown(program, fact.relation()) + of(fact.row());
+    Row row = isBackground(fact) ? fields(fact) : fact.row();
+    return Handling.shown(RejectReply.shown(program, fact.relation())) + of(row);
+  }
+
+  /** Whether a fact is a message or a timer of a service, which run as requests of no client. */
+  boolean isBackground(Fact fact) {
+    Relation relation = program.globals().get(fact.relation());
+    return relation != null
+        && relation.kind() == Relation.Kind.REQUEST
+        && fact.row().arity() >= 2
+        && fact.row().get(0).equals(Value.ClientValue.NOBODY);
+  }
+
+  /** Returns the columns of such a fact without its client and its id. */
+  static Row fields(Fact fact) {
+    return fact.row().slice(2, fact.row().arity());
   }
 
   String of(Message message) {

@@ -12,7 +12,8 @@ const COLORS = 8, INLINE_MAX = 12, LIST_MAX = 200, OPEN_MAX = 14, OPEN_DEPTH_MAX
 const ORIGINS = {
   request: "sent by a client", timer: "a timer fired", initial: "an init row", recovered: "recovered from disk",
   constant: "constant", rows: "a message with these rows", built_in: "sent by the service itself or its router",
-  observed: "observed by the test",
+  updates: "the stored row with these updates", observed: "observed by the test",
+  unanswered: "every request of a test without assertions must get a reply",
   unknown: "the derivation is not available",
 };
 

@@ -9,7 +9,6 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
-import dev.dedalus.syntax.Handling;
 import dev.dedalus.trace.ExplainedRun;
 import dev.dedalus.trace.RecordedRun;
 import dev.dedalus.trace.TraceHeading;
@@ -53,9 +52,9 @@ class ServiceTracesTest {
 
     assertEquals(Set.of(), relations(trace, "unknown"));
     assertEquals(Set.of("get", "put"), relations(trace, "request"));
-    assertEquals(
-        Set.of("missing", "reject", "copy", Handling.FIRED + "alarms"),
-        relations(trace, "built_in"));
+    assertEquals(Set.of("missing", "reject"), relations(trace, "built_in"));
+    assertEquals(Set.of("fired alarms"), relations(trace, "timer"));
+    assertTrue(relations(trace, "rule").contains("copy"));
   }
 
   @Test

@@ -104,8 +104,8 @@ class TestRunnerTest {
                 "put(1, \"a\") to store 2; crash store 2;\n"
                     + "alice: put(2, \"b\") to store 2; put(3, \"c\");"));
     assertEquals(Optional.of(1L), failure.seed());
-    assertEquals(List.of("pre(\"put\", alice, 2)"), failure.lacking());
-    assertEquals("rows of `pre` without their row of `post`", failure.reason());
+    assertEquals(List.of("request 2 of alice, `put`, got no reply"), failure.lacking());
+    assertEquals("requests are not answered", failure.reason());
     assertEquals(
         List.of(
             "put(1, \"a\") to store 2",
@@ -244,10 +244,10 @@ class TestRunnerTest {
             + "test t { lose leader to follower; @1 put(1); heal leader to follower; @1 put(2); }";
     assertHolds(lossy);
     assertEquals(
-        List.of("pre(\"put\", client, 1)"),
+        List.of("request 1 of client, `put`, got no reply"),
         failure(lossy.replace("heal leader to follower; @1 put(2);", "")).lacking());
     String back = RETRIES + "test t { lose follower 0 to leader 0; put(1); }";
-    assertEquals(List.of("pre(\"put\", client, 1)"), failure(back).lacking());
+    assertEquals(List.of("request 1 of client, `put`, got no reply"), failure(back).lacking());
   }
 
   @Test

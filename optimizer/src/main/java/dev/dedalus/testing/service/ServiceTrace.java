@@ -4,9 +4,12 @@ import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.TickListener;
 import dev.dedalus.evaluate.ir.Catalog.Role;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.trace.RunRecorder;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -57,6 +60,16 @@ public final class ServiceTrace {
   public void executed(Fact request, ServiceModel.Outcome outcome) {
     Fact reply = outcome.reply();
     Row row = reply.row();
+    List<Message> sends = new ArrayList<>();
+    if (!reply.relation().equals(ServiceModel.HANDLED)) {
+      sends.add(new Message(reply.relation(), row.get(0), row.slice(1, row.arity())));
+    }
+    List<Message> messages =
+        outcome.sent().stream()
+            .map(one ->
+                new Message(one.relation(), node.logical(), one.row().slice(2, one.row().arity())))
+            .toList();
+    sends.addAll(messages);
     recorder.step(
         node,
         Optional.empty(),
@@ -66,11 +79,14 @@ public final class ServiceTrace {
               && !reply.relation().equals(ServiceModel.HANDLED)) {
             ticks.changed(Role.SEND, reply.relation(), row, 1);
           }
+          for (Message message : messages) {
+            List<Value> located = new ArrayList<>(List.of(node.logical()));
+            located.addAll(message.row().values());
+            ticks.changed(Role.SEND, Handling.SENT + message.relation(), Row.of(located), 1);
+          }
           change(ticks, outcome.derived(), outcome.next());
         },
-        reply.relation().equals(ServiceModel.HANDLED)
-            ? List.of()
-            : List.of(new Message(reply.relation(), row.get(0), row.slice(1, row.arity()))));
+        sends);
   }
 
   /** Reports a tick with these rows that leads to the next state, and a tick in that state. */
