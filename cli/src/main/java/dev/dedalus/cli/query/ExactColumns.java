@@ -57,6 +57,7 @@ public final class ExactColumns {
 
   private final BitSet marked = new BitSet();
   private final BitSet escaped = new BitSet();
+  private boolean isAscii = true;
 
   ExactColumns(Query query) {
     this.query = query;
@@ -97,6 +98,7 @@ public final class ExactColumns {
   private void scan(Row row) {
     for (int column = 0; column < row.arity(); column++) {
       String text = CellText.of(row.get(column), query.types().get(column));
+      isAscii = isAscii && text.chars().allMatch(character -> character < 0x80);
       if (INNER_FORMULA.matcher(text).find()) {
         escaped.set(column);
       }
@@ -104,6 +106,11 @@ public final class ExactColumns {
         marked.set(column);
       }
     }
+  }
+
+  /** Returns whether the scanned cells read the same in every common encoding. */
+  boolean isAscii() {
+    return isAscii;
   }
 
   private boolean isAmbiguous(int column, Value value, String text) {

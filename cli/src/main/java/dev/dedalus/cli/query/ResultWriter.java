@@ -68,6 +68,8 @@ public final class ResultWriter implements TableSource.Sink {
       case text -> writer.addLine(query.names());
       case csv -> {
         writer.exact.scan(source);
+        // Without a byte order mark, Excel assumes the host's legacy encoding.
+        writer.out.write(writer.exact.isAscii() ? "" : "\ufeff");
         CSV.printRecord(
             writer.out,
             IntStream.range(0, query.names().size()).mapToObj(writer.exact::title).toArray());

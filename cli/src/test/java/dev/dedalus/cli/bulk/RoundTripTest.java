@@ -118,6 +118,15 @@ class RoundTripTest {
   }
 
   @Test
+  void textBeyondAsciiAnnouncesItsEncoding() throws IOException {
+    Query query = query("k: int, note: string");
+    List<Row> rows = List.of(Row.of(Value.of(1), Value.of("Zoë")));
+    Path file = export(query, rows, ResultWriter.Format.csv);
+    assertEquals(List.of("\ufeff\"k\",\"note\"", "1,\"Zoë\""), Files.readAllLines(file));
+    assertEquals(rows, load(query.program(), file));
+  }
+
+  @Test
   void noSeparatorTurnsAPartOfATextIntoAFormula() throws IOException {
     Query query = query("k: int, note: string");
     List<Row> rows =

@@ -62,8 +62,8 @@ public enum Reason {
   WaitingForApproval(
       Ready,
       "A new plan needs a user's approval.",
-      "Review the plan with `kubectl dedalus diff NAME`, then run `kubectl dedalus approve"
-          + " NAME`."),
+      "Review the plan with `kubectl dedalus diff NAME -n NAMESPACE`, then run `kubectl dedalus"
+          + " approve NAME -n NAMESPACE`."),
   WaitingForCluster(
       Ready,
       "An API request failed with an error that may be temporary, or an old object is still"

@@ -45,7 +45,8 @@ record PlanRemarks(
     }
     String why =
         goals.throughput() == null
-            ? "no larger plan within the limits is faster, and kubectl dedalus explain names the limit"
+            ? "no larger plan within the limits is faster, and kubectl dedalus explain %s -n %s names the limit"
+                .formatted(protocol.getName(), protocol.getNamespace().orElseThrow())
             : "that is enough for spec.goals.throughput";
     return Optional.of(
         "it uses %s of the %s pods that spec.goals.maxPods allows: %s"
