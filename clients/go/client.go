@@ -119,9 +119,9 @@ func (c *Client) Wait(ctx context.Context, request string, fields any, wait time
 	return one.reply, one.err
 }
 
-// Close ends all calls and closes the connections.
+// Close ends all calls, closes the connections, and takes up to a second to release stored answers.
 func (c *Client) Close() error {
 	c.stop()
-	c.dispatcher.disconnect(0)
+	c.dispatcher.close()
 	return nil
 }

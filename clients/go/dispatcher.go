@@ -17,12 +17,15 @@ const (
 	maxYoungBatches = 2
 	slowBatch       = 20 * time.Millisecond
 	idleTimeout     = 10 * time.Second
+	closeTimeout    = 200 * time.Millisecond
 )
 
 // A dispatcher gathers calls into batches. Each batch has a goroutine, and an idle dispatcher has none.
 type dispatcher struct {
 	life     context.Context
 	endpoint *endpoint
+	releases releases
+	running  sync.WaitGroup // The goroutines of the batches.
 
 	mu sync.Mutex
 	// The queues hold only calls whose callers are blocked.
@@ -30,6 +33,7 @@ type dispatcher struct {
 	batches, young, waits int
 	idle                  []idleSession // Oldest first.
 	sweep                 *time.Timer   // Nil while no idle session has a connection.
+	releasedAt            time.Time     // By releaseIdle.
 }
 
 // A batch is the calls that one session sends until all have ended. A call that waits is alone in it.
@@ -110,18 +114,18 @@ func (d *dispatcher) startLocked(b *batch) {
 		s = d.idle[last].session
 		d.idle = slices.Delete(d.idle, last, last+1)
 	} else {
-		s = &session{connection: connection{endpoint: d.endpoint}}
+		s = &session{connection: connection{endpoint: d.endpoint}, releases: &d.releases}
 	}
 	aging := time.AfterFunc(slowBatch, func() {
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		d.ageLocked(b)
 	})
-	go func() {
+	d.running.Go(func() {
 		defer d.finish(b, s)
 		defer aging.Stop()
-		s.complete(ctx, slices.Clone(b.calls))
-	}()
+		s.complete(ctx, slices.Clone(b.calls), d.releaseIdle)
+	})
 }
 
 func (d *dispatcher) ageLocked(b *batch) {
@@ -142,6 +146,7 @@ func (d *dispatcher) finish(b *batch, s *session) {
 		d.batches--
 	}
 	if d.life.Err() != nil {
+		s.giveUpAnswers()
 		s.close()
 		return
 	}
@@ -152,8 +157,38 @@ func (d *dispatcher) finish(b *batch, s *session) {
 	d.ageLocked(b)
 }
 
-// disconnect closes the connections that have been idle for some time. Their sessions remain.
+// releaseIdle precedes a retry, because the answers of idle sessions can be what blocks it.
+func (d *dispatcher) releaseIdle() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if time.Since(d.releasedAt) < time.Second {
+		return
+	}
+	d.releasedAt = time.Now()
+	for _, s := range d.idle {
+		s.giveUpAnswers()
+	}
+	go d.releases.send(d.endpoint)
+}
+
+// close follows the end of life. A batch then ends at once, unless its token function blocks.
+func (d *dispatcher) close() {
+	// No batch starts after this lock.
+	d.mu.Lock()
+	ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)
+	d.mu.Unlock()
+	go func() {
+		defer cancel()
+		d.running.Wait()
+	}()
+	<-ctx.Done()
+	d.disconnect(0)
+}
+
+// disconnect closes the connections that have been idle for some time, and releases their answers.
+// Their sessions remain.
 func (d *dispatcher) disconnect(idleFor time.Duration) {
+	defer d.releases.send(d.endpoint)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.sweep != nil {
@@ -165,6 +200,7 @@ func (d *dispatcher) disconnect(idleFor time.Duration) {
 			d.sweep = time.AfterFunc(left, func() { d.disconnect(idleFor) })
 			return
 		}
+		s.giveUpAnswers()
 		s.close()
 	}
 }

@@ -20,8 +20,8 @@ const patience = time.Minute
 // A server misbehaves as no router can be made to. The tests against routers are in cli/.
 type server struct {
 	*httptest.Server
-	// batches gets the body of each batch.
-	batches           chan string
+	// These get the body of each batch and each release.
+	batches, releases chan string
 	connections, open atomic.Int64
 }
 
@@ -47,13 +47,17 @@ func dribble(w http.ResponseWriter, r *http.Request, _ int) {
 }
 
 func newServer(t *testing.T, respond responder) *server {
-	s := &server{batches: make(chan string, 4096)}
+	s := &server{batches: make(chan string, 4096), releases: make(chan string, 4096)}
 	s.Server = httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/v1/sessions" {
 			fmt.Fprintf(w, `{"session":"8%s","deduplicated":["put"]}`, strings.Repeat("0", 31))
 			return
 		}
 		body, _ := io.ReadAll(r.Body)
+		if r.URL.Path == "/v1/release" {
+			s.releases <- string(body)
+			return
+		}
 		s.batches <- string(body)
 		respond(w, r, bytes.Count(body, []byte("\n")))
 	}))

@@ -28,16 +28,18 @@ const (
 // A session has one connection and one batch at a time, so the batch's first id is its low.
 type session struct {
 	connection
+	releases     *releases
 	number       string
 	deduplicated []string
 	opened       time.Time
 	lastID       int64
+	hasAnswers   bool // A service may store answers to the calls since the last release.
 }
 
 // complete sends calls until all have ended, or the context has. It modifies the slice.
-func (s *session) complete(ctx context.Context, calls []*call) {
+func (s *session) complete(ctx context.Context, calls []*call, beforeRetry func()) {
 	if time.Since(s.opened) > maxSessionAge {
-		s.number = ""
+		s.replace()
 	}
 	for _, one := range calls {
 		s.lastID++
@@ -47,7 +49,7 @@ func (s *session) complete(ctx context.Context, calls []*call) {
 		// Closing the connection ends a wait, but the router may notice that late.
 		defer func() {
 			if !first.hasEnded() || errors.Is(first.err, ErrUnknownOutcome) {
-				s.number = ""
+				s.replace()
 			}
 		}()
 	}
@@ -56,10 +58,25 @@ func (s *session) complete(ctx context.Context, calls []*call) {
 		if calls = slices.DeleteFunc(calls, (*call).hasEnded); len(calls) == 0 {
 			return
 		}
+		beforeRetry()
 		select {
 		case <-time.After(pause/2 + rand.N(pause/2)):
 		case <-ctx.Done():
 		}
+	}
+}
+
+// replace makes the next batch open a new session.
+func (s *session) replace() {
+	s.giveUpAnswers()
+	s.number = ""
+}
+
+// giveUpAnswers needs a session without open calls.
+func (s *session) giveUpAnswers() {
+	if s.hasAnswers {
+		s.hasAnswers = false
+		s.releases.add(s.number, s.lastID+1)
 	}
 }
 
@@ -77,6 +94,7 @@ func (s *session) attempt(ctx context.Context, calls []*call) {
 			s.release()
 			return
 		}
+		s.hasAnswers = len(s.deduplicated) > 0
 		path := fmt.Sprintf("/v1/batch?session=%s&low=%d&timeout=%s", s.number, calls[0].id, millis(s.timeout(calls)))
 		failed = s.post(ctx, path, encode(calls), func(body io.Reader) error { return s.read(body, calls) })
 	}

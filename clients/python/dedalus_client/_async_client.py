@@ -47,7 +47,7 @@ class AsyncClient(Configured):
         raise outcome
 
     async def aclose(self) -> None:
-        """End all calls and close the connections. In a forked child, do nothing."""
+        """End all calls, and release connections and answers. In a forked child, do nothing."""
         if not self._options.is_inherited():
             dispatcher = self._current_dispatcher()
             self._is_closed = True

@@ -132,7 +132,7 @@ class Background:
                 self._dispatcher.loop.call_soon_threadsafe(self._closing.set)
         self._callbacks.close()
         if thread and thread is not threading.current_thread():
-            thread.join(1)
+            thread.join(1 + _limits.RELEASE_SECONDS)
 
     def _has_space(self) -> bool:
         # A callback that waited for the space of other callbacks could wait for itself.

@@ -1,12 +1,17 @@
+import contextlib
 import threading
+import time
 from collections.abc import Mapping
 from concurrent.futures import Future
 from typing import Any, Self
 
+from . import _limits
 from ._background import Background
 from ._call import Call, Reply
+from ._connection import Connection
 from ._errors import ClosedError, NotSentError
 from ._options import Configured
+from ._releases import Releases
 from ._runtime import BlockingRuntime, Interrupted
 from ._session import Session
 
@@ -20,7 +25,8 @@ class Client(Configured):
 
     def _set_up(self) -> None:
         self._runtime = BlockingRuntime()
-        self._session = Session(self._options, self._runtime)
+        self._releases = Releases()
+        self._session = Session(self._options, self._runtime, self._releases)
         self._session_lock = threading.Lock()
         self._background = Background(self._options)
 
@@ -68,11 +74,12 @@ class Client(Configured):
         return self._background.start(call, is_limited=True)
 
     def close(self) -> None:
-        """End all calls and close the connections. In a forked child, do nothing."""
+        """End all calls, and release connections and answers. In a forked child, do nothing."""
         if not self._options.is_inherited():
             self._runtime.is_closed = True
             self._disconnect()
             self._background.close()
+            self._release()
             self._options.helpers.close()
 
     def __enter__(self) -> Self:
@@ -86,5 +93,17 @@ class Client(Configured):
         if self._session_lock.acquire(blocking=False):
             try:
                 self._session.connection.close()
+            finally:
+                self._session_lock.release()
+
+    def _release(self) -> None:
+        """Release the lone calls' session, unless a call is still ending."""
+        if self._session_lock.acquire(blocking=False):
+            try:
+                self._session.give_up_answers()
+                runtime = BlockingRuntime()
+                sending = self._releases.send(Connection(self._options, runtime))
+                with contextlib.suppress(Interrupted):
+                    runtime.run(sending, time.monotonic() + _limits.RELEASE_SECONDS)
             finally:
                 self._session_lock.release()

@@ -1,6 +1,7 @@
 """Gathers the calls on an event loop into batches, and enforces their deadlines."""
 
 import asyncio
+import contextlib
 import time
 from collections import OrderedDict
 from collections.abc import Callable
@@ -9,8 +10,10 @@ from functools import partial
 
 from . import _limits
 from ._call import Call, Outcome
+from ._connection import Connection
 from ._errors import ClosedError
 from ._options import Options
+from ._releases import Releases
 from ._runtime import AsyncRuntime
 from ._session import Session
 
@@ -19,26 +22,39 @@ class SessionPool:
     """The idle sessions. They outlive their connections, and also the event loop."""
 
     def __init__(self, options: Options) -> None:
+        self.releases = Releases()
         self._options = options
         # The time at which each became idle, oldest first.
         self._idle: dict[Session, float] = {}
 
     def take(self) -> Session:
         """Use the latest idle session, because each new one leaves stored answers behind."""
-        return self._idle.popitem()[0] if self._idle else Session(self._options, AsyncRuntime())
+        if self._idle:
+            return self._idle.popitem()[0]
+        return Session(self._options, AsyncRuntime(), self.releases)
 
     def give(self, session: Session) -> None:
         self._idle[session] = time.monotonic()
 
     def disconnect(self, idle_seconds: float) -> float | None:
-        """Close the connections that have been idle so long. Return the time until the next."""
+        """End the use of the sessions that have been idle so long. Return the time to the next."""
         now = time.monotonic()
         for session, since in self._idle.items():
-            if session.connection.is_open():
+            if session.connection.is_open() or session.has_answers:
                 if now - since < idle_seconds:
                     return since + idle_seconds - now
                 session.connection.close()
+                session.give_up_answers()
         return None
+
+    def give_up_answers(self) -> None:
+        for session in self._idle:
+            session.give_up_answers()
+
+    async def release(self) -> None:
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(_limits.RELEASE_SECONDS):
+                await self.releases.send(Connection(self._options, AsyncRuntime()))
 
 
 @dataclass(eq=False, slots=True)
@@ -70,6 +86,8 @@ class Dispatcher:
         self._waits: set[_Batch] = set()
         self._next_dispatch: asyncio.Handle | None = None
         self._next_sweep: asyncio.Handle | None = None
+        self._releasing: set[asyncio.Task[None]] = set()
+        self._released_at = 0.0
         self._is_closed = False
 
     def add(self, call: Call, deliver: Callable[[Outcome], None]) -> None:
@@ -91,7 +109,9 @@ class Dispatcher:
 
     def is_idle(self) -> bool:
         """Return whether no call, task or connection is left."""
-        return not (self._open or self._batches or self._waits or self._next_sweep)
+        return not (
+            self._open or self._batches or self._waits or self._next_sweep or self._releasing
+        )
 
     async def close(self) -> None:
         for call in list(self._open):
@@ -105,6 +125,8 @@ class Dispatcher:
             for batch in batches:
                 batch.task.cancel()
             await asyncio.wait([batch.task for batch in batches])
+        self._sessions.give_up_answers()
+        await asyncio.gather(self._sessions.release(), *self._releasing)
 
     def _ended(self, call: Call, outcome: Outcome) -> None:
         entry = self._open.pop(call)
@@ -148,7 +170,9 @@ class Dispatcher:
     def _start(self, calls: list[Call]) -> _Batch:
         session = self._sessions.take()
         # The loop's task factory could start the task before its calls know their batch.
-        task = asyncio.Task(session.complete(calls), loop=self.loop, name="dedalus-batch")
+        task = asyncio.Task(
+            session.complete(calls, self._release_idle), loop=self.loop, name="dedalus-batch"
+        )
         batch = _Batch(calls, session, task, len(calls))
         for call in calls:
             self._open[call].batch = batch
@@ -174,3 +198,17 @@ class Dispatcher:
     def _sweep(self) -> None:
         delay = self._sessions.disconnect(_limits.IDLE_SECONDS)
         self._next_sweep = None if delay is None else self.loop.call_later(delay, self._sweep)
+        self._start_release()
+
+    def _release_idle(self) -> None:
+        """Precedes a retry, because the answers of idle sessions can be what blocks it."""
+        if time.monotonic() - self._released_at >= _limits.RELEASE_SECONDS:
+            self._released_at = time.monotonic()
+            self._sessions.give_up_answers()
+            self._start_release()
+
+    def _start_release(self) -> None:
+        if self._sessions.releases.are_pending():
+            task = asyncio.Task(self._sessions.release(), loop=self.loop, name="dedalus-release")
+            self._releasing.add(task)
+            task.add_done_callback(self._releasing.discard)

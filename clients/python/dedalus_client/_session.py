@@ -5,6 +5,7 @@ import json
 import random
 import re
 import time
+from collections.abc import Callable
 from http.client import HTTPException
 
 from . import _limits
@@ -12,6 +13,7 @@ from ._call import Call, Reply, millis
 from ._connection import Connection
 from ._errors import AttemptError, ProblemError
 from ._options import Options
+from ._releases import Releases
 from ._runtime import Runtime
 
 # A new session belongs to the router that the connection reaches by then.
@@ -27,21 +29,27 @@ _DECODER = json.JSONDecoder()
 class Session:
     """Has one connection and one batch at a time, so the batch's first id is its `low`."""
 
-    def __init__(self, options: Options, runtime: Runtime) -> None:
+    def __init__(self, options: Options, runtime: Runtime, releases: Releases) -> None:
         self.connection = Connection(options, runtime)
+        # Whether a service may store answers to the calls since the last release.
+        self.has_answers = False
+        self._is_service = False
         self._runtime = runtime
+        self._releases = releases
         self._declared = self._repeatable = options.repeatable
         self._number = b""
         self._opened = 0.0
         self._last_id = 0
 
-    async def complete(self, calls: list[Call]) -> None:
+    async def complete(
+        self, calls: list[Call], before_retry: Callable[[], None] | None = None
+    ) -> None:
         """Send calls until all have ended or are cancelled.
 
         The caller interrupts this at the last deadline, and then ends the remaining calls.
         """
         if time.monotonic() - self._opened > _AGE_SECONDS_MAX:
-            self._number = b""
+            self._replace()
         for call in calls:
             self._last_id += 1
             call.id = self._last_id
@@ -49,6 +57,8 @@ class Session:
         try:
             await self._attempt(calls)
             while calls := [call for call in calls if call.is_open()]:
+                if before_retry:
+                    before_retry()
                 await self._runtime.sleep(random.uniform(pause / 2, pause))
                 pause = min(2 * pause, _PAUSE_SECONDS_MAX)
                 await self._attempt(calls)
@@ -58,7 +68,17 @@ class Session:
         finally:
             # Closing the connection ends a wait, but the router may notice that late.
             if first.wait and not isinstance(first.outcome, (Reply, ProblemError)):
-                self._number = b""
+                self._replace()
+
+    def give_up_answers(self) -> None:
+        """Queue a release. The session must have no open call."""
+        if self.has_answers:
+            self.has_answers = False
+            self._releases.add(self._number.decode(), self._last_id + 1)
+
+    def _replace(self) -> None:
+        self.give_up_answers()
+        self._number = b""
 
     async def _attempt(self, calls: list[Call]) -> None:
         missing: dict[int, Call] | None = None
@@ -70,6 +90,7 @@ class Session:
             calls, timeout = self._select(calls)
             if calls:
                 missing = dict(enumerate(calls))
+                self.has_answers = self._is_service
                 query = (self._number, calls[0].id, millis(timeout))
                 await self.connection.post(
                     b"/v1/batch?session=%s&low=%d&timeout=%dms" % query,
@@ -91,6 +112,7 @@ class Session:
         if not _NUMBER.fullmatch(opened["session"]):
             raise HTTPException("the server has returned no session")
         self._repeatable = self._declared.union(opened["deduplicated"])
+        self._is_service = bool(opened["deduplicated"])
         self._number, self._opened = opened["session"].encode(), time.monotonic()
 
     def _select(self, calls: list[Call]) -> tuple[list[Call], float]:

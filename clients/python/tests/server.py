@@ -69,6 +69,7 @@ class Server(ThreadingHTTPServer):
         self.respond = respond
         self.url = f"{'https' if tls else 'http'}://127.0.0.1:{self.server_port}"
         self.batches: queue.Queue[Lines] = queue.Queue()
+        self.releases: queue.Queue[dict[str, int]] = queue.Queue()
         self.open: set[socket.socket] = set()
         self.connections = 0
         threading.Thread(target=self.serve_forever, args=(0.02,), daemon=True).start()
@@ -94,6 +95,9 @@ class _Handler(BaseHTTPRequestHandler):
         if self.path == "/v1/sessions":
             opened = {"session": "8" + "0" * 31, "deduplicated": ["put"]}
             self.request.sendall(document(json.dumps(opened).encode()))
+        elif self.path == "/v1/release":
+            self.server.releases.put(json.loads(body))
+            self.request.sendall(document(b"{}"))
         else:
             lines = [json.loads(line) for line in body.splitlines()]
             self.server.batches.put(lines)

@@ -213,6 +213,18 @@ class CallTest(ServerTest):
         self.assertRaisesRegex(NotSentError, "mismatch", call, "put")
 
 
+class ReleaseTest(ServerTest):
+    def test_a_session_is_released_when_it_is_idle_and_when_the_client_closes(self) -> None:
+        self.limit("IDLE_SECONDS", 0.05)
+        server, session = self.serve(echo), "8" + "0" * 31
+        with Client(server.url) as client:
+            client.submit("put").result()
+            self.assertEqual({session: 2}, server.releases.get(timeout=PATIENCE))
+            client.call("put")
+            client.call("put")
+        self.assertEqual({session: 3}, server.releases.get(timeout=PATIENCE))
+
+
 class SubmitTest(CallTest):
     def connect(self, url: str, **options: Any) -> Callable[..., Reply]:
         client = self.enterContext(Client(url, **options))

@@ -279,8 +279,7 @@ public enum Metric implements Registrable {
       "dedalus.router.request.errors",
       "kind",
       "Requests answered by an error. The kind is `quota`, `invalid`, `constraint`,"
-          + " `key-reused`, `failed`"
-          + " or `reply-too-large`"),
+          + " `key-reused`, `failed`, `answer-freed` or `reply-too-large`"),
   ROUTER_REQUESTS_TIMED_OUT(
       ROUTER, COUNTER, "dedalus.router.requests.timed.out", "Requests that timed out (HTTP 504)"),
   ROUTER_REQUESTS_UNANSWERED(

@@ -27,6 +27,7 @@ final class RouterMetrics {
           RefusalReason.CONSTRAINT,
           RefusalReason.KEY_REUSED,
           RefusalReason.FAILED,
+          RefusalReason.ANSWER_FREED,
           RefusalReason.REPLY_TOO_LARGE);
 
   private RouterMetrics() {}

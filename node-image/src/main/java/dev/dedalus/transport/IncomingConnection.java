@@ -95,6 +95,7 @@ final class IncomingConnection extends PeerConnection {
           OPENED,
           AUTHENTICATE,
           RETIRE,
+          RELEASE,
           REQUESTS,
           REPLIES,
           REFUSED,

@@ -86,6 +86,7 @@ final class OutgoingConnection extends PeerConnection {
           OPENED,
           AUTHENTICATE,
           RETIRE,
+          RELEASE,
           REQUESTS,
           REPLIES,
           REFUSED,

@@ -253,6 +253,16 @@ class BatchIT {
   }
 
   @Test
+  void aReleaseNamesSessionsAndLows() throws Exception {
+    String session = JSON.readTree(post("/v1/sessions", "").body()).path("session").asText();
+    String release = "{\"" + session + "\": 7}";
+    assertEquals(200, post("/v1/release", release).statusCode());
+    for (String wrong : List.of("", "[]", "{\"a\": 7}", release.replace(": 7", ": 0.5"))) {
+      assertEquals(400, post("/v1/release", wrong).statusCode(), wrong);
+    }
+  }
+
+  @Test
   void aSingleCallCanAskForStrings() throws Exception {
     assertEquals(
         "{\"reply\":\"committed\",\"fields\":{\"id\":\"1\",\"payload\":\"\"}}",

@@ -310,7 +310,7 @@ class FrameVectorsTest {
       case FORWARD -> Forward.read(frame);
       case FORWARD_RESULT -> ForwardResult.read(frame);
       case BATCH -> Batch.open(frame).messages(relations);
-      case OPEN, OPENED, REQUESTS, REPLIES, REFUSED, AUTHENTICATE, RETIRE ->
+      case OPEN, OPENED, REQUESTS, REPLIES, REFUSED, AUTHENTICATE, RETIRE, RELEASE ->
           throw new AssertionError("no vector of type " + frame.type());
     }
   }

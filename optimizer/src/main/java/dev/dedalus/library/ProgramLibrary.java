@@ -63,6 +63,7 @@ public final class ProgramLibrary {
           "lib/raft/parking.ded",
           "lib/raft/read-index.ded",
           "lib/raft/reads.ded",
+          "lib/raft/releases.ded",
           "lib/raft/repair.ded",
           "lib/raft/replication.ded",
           "lib/raft/requests.ded",

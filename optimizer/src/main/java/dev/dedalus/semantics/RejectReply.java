@@ -78,7 +78,11 @@ public final class RejectReply {
     /**
      * The request is {@linkplain StoredAnswers#RETRY_ONLY retry-only}, and has no stored answer.
      */
-    ANSWER_BUDGET("answer-budget");
+    ANSWER_BUDGET("answer-budget"),
+    /**
+     * The id is below its session's {@code low}. Only an earlier attempt may have had an effect.
+     */
+    ANSWER_FREED("answer-freed");
 
     private final String text;
 

@@ -32,6 +32,10 @@ public final class RouterProtocol {
   public static final String RESUME_PARKED = "raft::resume_parked";
   public static final String PURGE_PARKED = "raft::purge_parked";
 
+  // These exist from revision 7 on.
+  public static final String RELEASE = "raft::release";
+  public static final String RECLAIM = "raft::reclaim";
+
   /** The target of a parked message in a table of {@link #LETTERS}. A dead letter has -1 or -2. */
   public static final int PARKED_TARGET = -3;
 
@@ -93,7 +97,9 @@ public final class RouterProtocol {
             FIRE_TIMERS,
             LIST_PARKED,
             RESUME_PARKED,
-            PURGE_PARKED)
+            PURGE_PARKED,
+            RELEASE,
+            RECLAIM)
         : Set.of();
   }
 

@@ -138,6 +138,7 @@ final class BenchSession implements Link.Listener {
           KEY_REUSED,
           FAILED,
           REPLY_TOO_LARGE,
+          ANSWER_FREED,
           UNAUTHENTICATED,
           FORBIDDEN ->
           counters.countFailure(reason.message(detail));

@@ -261,7 +261,7 @@ final class BulkLoad {
   private void refused(Pending row, RefusalReason reason, String detail) {
     row.mark = row.isRetry || reason.mayHaveTakenEffect() ? Progress.SENT : Progress.UNSENT;
     switch (reason) {
-      case INVALID, CONSTRAINT, TOO_LARGE, FAILED, REPLY_TOO_LARGE, KEY_REUSED -> {
+      case INVALID, CONSTRAINT, TOO_LARGE, FAILED, REPLY_TOO_LARGE, KEY_REUSED, ANSWER_FREED -> {
         report.failed(row.input.line(), reason.code(), detail);
         finish(row);
       }

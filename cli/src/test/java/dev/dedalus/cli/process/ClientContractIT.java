@@ -127,6 +127,8 @@ class ClientContractIT {
     Map<String, ?> valid = new RandomValues(SEED).fields().given();
     try (FaultyRelay relay = new FaultyRelay(mirror.router());
         ClientDriver client = ClientDriver.start(library, relay.url(), 120)) {
+      assertEquals("echoed", echo(client, valid, Map.of()).name());
+      long before = relay.received.get();
       for (Map<String, ?> invalid :
           List.of(
               Map.of("s", Map.of("$text", "4dfc6c6c6572")),
@@ -135,7 +137,7 @@ class ClientContractIT {
               Map.of("i", Map.of("$float", "NaN")))) {
         assertEquals("not sent", echo(client, valid, invalid).name(), invalid::toString);
       }
-      assertEquals(0, relay.received.get());
+      assertEquals(before, relay.received.get());
       assertEquals("echoed", echo(client, valid, Map.of("s", "<".repeat(900_000))).name());
       assertEquals("size", echo(client, valid, Map.of("s", "<".repeat(1 << 20))).name());
       assertEquals("echoed", echo(client, valid, Map.of()).name());
@@ -185,6 +187,8 @@ class ClientContractIT {
     Map<String, String> unwanted = Map.of("name", "unwanted by " + library);
     try (FaultyRelay relay = new FaultyRelay(service.router());
         ClientDriver client = ClientDriver.start(library, relay.url(), 120)) {
+      // The Java client connects when it is created.
+      var _ = client.resources();
       relay.set(Mode.DOWN);
       Call cancelled = client.start("add", unwanted, 0, new Style.Future(0));
       Call wanted = client.start("add", Map.of("name", "wanted by " + library), 0);

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * string, {@code $float} has a number as text, and {@code $set} and {@code $tuple} have an array.
  */
 final class ClientDriver implements AutoCloseable {
-  static final List<String> LIBRARIES = List.of("go", "python", "python-asyncio");
+  static final List<String> LIBRARIES = List.of("go", "python", "python-asyncio", "java");
+  static final List<String> HTTP_LIBRARIES = LIBRARIES.subList(0, 3);
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Outcome EXITED = new Outcome("the driver has exited", JSON.nullNode(), 0);
@@ -91,6 +92,12 @@ final class ClientDriver implements AutoCloseable {
               case "go" -> List.of("go", "run", "-trimpath", "./internal/driver");
               case "python" -> List.of("python3", "-B", "-m", "tests.driver", "blocking");
               case "python-asyncio" -> List.of("python3", "-B", "-m", "tests.driver", "asyncio");
+              case "java" ->
+                  List.of(
+                      "java",
+                      "-cp",
+                      System.getProperty("java.class.path"),
+                      JavaDriver.class.getName());
               default -> throw new IllegalArgumentException(library);
             });
     CliProcess.assumeInstalled(words.getFirst());
@@ -98,7 +105,7 @@ final class ClientDriver implements AutoCloseable {
     Stream.of(files).map(Path::toString).forEach(words::add);
     ProcessBuilder driver =
         new ProcessBuilder(words)
-            .directory(TestClient.SOURCES.resolve(library.replace("-asyncio", "")).toFile())
+            .directory(TestClient.SOURCES.resolve(library.replaceAll("-asyncio|java", "")).toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT);
     driver.environment().put("CGO_ENABLED", "0");
     return new ClientDriver(driver.start());
@@ -175,14 +182,19 @@ final class ClientDriver implements AutoCloseable {
     }
   }
 
+  /** Ends the program as a crash would. */
+  void kill() {
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly();
+  }
+
   @Override
   public void close() {
     input.close();
     try {
       process.onExit().orTimeout(1, TimeUnit.MINUTES).join();
     } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
+      kill();
     }
   }
 }

@@ -31,7 +31,7 @@ class HttpClientsIT {
   @Test
   void aServiceExecutesEachCallOnce() throws Exception {
     try (Running service = start(TestClient.COUNTERS.formatted(0))) {
-      for (String language : ClientDriver.LIBRARIES) {
+      for (String language : ClientDriver.HTTP_LIBRARIES) {
         try (FaultyProxy proxy = new FaultyProxy(service.url());
             TestClient client = TestClient.start(language, proxy.url(), 120)) {
           requireRetries(client, proxy, language);
@@ -98,7 +98,7 @@ class HttpClientsIT {
         component server { total@c(id, 9007199254740993) :~ add(c, id, _). }
         """;
     try (Running plain = start(program)) {
-      for (String language : ClientDriver.LIBRARIES) {
+      for (String language : ClientDriver.HTTP_LIBRARIES) {
         try (FaultyProxy proxy = new FaultyProxy(plain.url());
             TestClient client = TestClient.start(language, proxy.url(), 120)) {
           proxy.faults.addAll(List.of(Fault.UNAVAILABLE, Fault.TRUNCATED, Fault.BUSY));
@@ -115,7 +115,7 @@ class HttpClientsIT {
   @Tag("slow-clients")
   void retriesEndWithTheTimeout() throws Exception {
     try (Running service = start(TestClient.COUNTERS.formatted(0))) {
-      for (String language : ClientDriver.LIBRARIES) {
+      for (String language : ClientDriver.HTTP_LIBRARIES) {
         try (FaultyProxy proxy = new FaultyProxy(service.url());
             TestClient client = TestClient.start(language, proxy.url(), 10);
             TestClient lost = TestClient.start(language, "http://127.0.0.1:0", 1)) {

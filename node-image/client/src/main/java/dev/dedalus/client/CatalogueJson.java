@@ -40,20 +40,13 @@ public final class CatalogueJson {
 
   /** Writes a catalogue. */
   public static String write(Catalogue catalogue) {
-    return write(catalogue, List.of(), false, Map.of(), Optional.empty());
+    return write(new Opened(Value.ClientValue.NOBODY, 0, catalogue));
   }
 
-  /**
-   * Writes a catalogue in which some requests have the member {@code "forbidden": true}.
-   *
-   * @param offersRetire whether to add the member {@code "retire": true}
-   */
-  static String write(
-      Catalogue catalogue,
-      List<String> forbidden,
-      boolean offersRetire,
-      Map<String, FieldDetails> details,
-      Optional<String> deployment) {
+  /** Writes a catalogue together with what the router says about the session and itself. */
+  static String write(Opened opened) {
+    Catalogue catalogue = opened.catalogue();
+    Map<String, FieldDetails> details = opened.details();
     ObjectNode root = MAPPER.createObjectNode();
     ArrayNode requests = root.putArray("requests");
     for (RequestForm form : catalogue.requests()) {
@@ -65,7 +58,7 @@ public final class CatalogueJson {
       if (details.getOrDefault(form.name(), FieldDetails.NONE).canWait()) {
         request.put("waits", true);
       }
-      if (forbidden.contains(form.name())) {
+      if (opened.forbidden().contains(form.name())) {
         request.put("forbidden", true);
       }
     }
@@ -81,10 +74,13 @@ public final class CatalogueJson {
     catalogue
         .instances()
         .forEach((name, count) -> components.addObject().put("name", name).put("instances", count));
-    if (offersRetire) {
+    if (opened.offersRetire()) {
       root.put("retire", true);
     }
-    deployment.ifPresent(identity -> root.put("deployment", identity));
+    if (opened.offersRelease()) {
+      root.put("release", true);
+    }
+    opened.deployment().ifPresent(identity -> root.put("deployment", identity));
     return root.toString();
   }
 
@@ -126,8 +122,8 @@ public final class CatalogueJson {
     return Optional.ofNullable(tree(json).path("deployment").textValue());
   }
 
-  static boolean offersRetire(String json) {
-    return tree(json).path("retire").asBoolean();
+  static boolean offers(String json, String frame) {
+    return tree(json).path(frame).asBoolean();
   }
 
   private static JsonNode tree(String json) {

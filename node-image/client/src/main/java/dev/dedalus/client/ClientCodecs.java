@@ -46,9 +46,14 @@ public final class ClientCodecs {
     }
     for (int i = 0; i < declared.size(); i++) {
       if (!requests[number].accepts(i, fields.get(i))) {
+        String type = declared.get(i).type().toString();
         throw new IllegalArgumentException(
-            "field %s of request %s must be of type %s"
-                .formatted(declared.get(i).name(), form.name(), declared.get(i).type()));
+            "field %s of request %s must be of type %s%s"
+                .formatted(
+                    declared.get(i).name(),
+                    form.name(),
+                    type,
+                    type.contains("string") ? ", with valid Unicode" : ""));
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.dedalus.client;
 
 import dev.dedalus.value.Row;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -10,45 +11,55 @@ import org.jspecify.annotations.Nullable;
 final class ClientRequest {
   private static final long PAUSE_MILLIS_MAX = 1_000;
 
-  final long id;
   final RequestForm form;
   final FieldDetails details;
   final Row fields;
   final @Nullable CompletableFuture<Reply> future;
 
+  /** 0 unless the request may wait. */
+  final long waitMillis;
+
+  /** Both are assigned when the session takes the request. */
+  long id;
+
+  int lane = Release.NO_LANE;
+
   /** The connection of the current attempt, and the request's age when that began. */
   Link.@Nullable Listener connection;
 
   long sentAtMillis;
-  boolean hasDeadline;
-  boolean isOverdue;
-  int lane = -1;
-  long waitMillis;
+
+  /** The age at which the request first lacked a connection, or -1. */
+  long postponedAtMillis = -1;
+
+  /** What the caller learns if no further attempt begins. */
+  RefusalReason lastReason = RefusalReason.STOPPING;
+
+  String lastDetail =
+      "the client has reached only routers that are stopping or down; the request was not sent";
 
   /** Whether an earlier attempt may have taken effect. */
   boolean isUncertain;
 
-  private long beganNanos;
-  private long beganEpochMillis;
+  private final long beganNanos = System.nanoTime();
+  private final long beganEpochMillis = System.currentTimeMillis();
   private long pauseMillis = 25;
 
   ClientRequest(
-      long id,
       RequestForm form,
       FieldDetails details,
       Row fields,
+      Duration wait,
       @Nullable CompletableFuture<Reply> future) {
-    this.id = id;
     this.form = form;
     this.details = details;
     this.fields = fields;
     this.future = future;
+    this.waitMillis = details.canWait() ? wait.toMillis() : 0;
   }
 
-  /** Starts the request's age. Only waits and retries depend on it. */
-  void startClocks() {
-    beganNanos = System.nanoTime();
-    beganEpochMillis = System.currentTimeMillis();
+  boolean isCancelled() {
+    return future != null && future.isDone();
   }
 
   long ageMillis() {
@@ -72,15 +83,12 @@ final class ClientRequest {
     return ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis);
   }
 
-  /** Fails the future. No refusal denies the effect of an earlier attempt. */
-  void fail(RefusalReason reason, String detail) {
-    if (future != null) {
-      future.completeExceptionally(
-          isUncertain && !reason.mayHaveTakenEffect()
-              ? new RequestException(
-                  RefusalReason.TIME_OUT,
-                  "an earlier attempt may have taken effect; the last one ended with: " + detail)
-              : new RequestException(reason, detail));
-    }
+  /** Returns the error for the caller. No refusal denies the effect of an earlier attempt. */
+  RequestException failure(RefusalReason reason, String detail) {
+    return isUncertain && !reason.mayHaveTakenEffect()
+        ? new RequestException(
+            RefusalReason.TIME_OUT,
+            "an earlier attempt may have taken effect; the last one ended with: " + detail)
+        : new RequestException(reason, detail);
   }
 }

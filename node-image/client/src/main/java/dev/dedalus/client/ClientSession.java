@@ -6,8 +6,6 @@ import dev.dedalus.value.Value.ClientValue;
 import io.netty.channel.EventLoop;
 import java.net.SocketAddress;
 import java.time.Duration;
-import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +32,8 @@ final class ClientSession {
   private static final long PAUSE_MILLIS = 100;
   private static final long ATTEMPT_MILLIS_MAX = 3_000;
 
-  /** How long after a request's timeout its router counts as dead. */
-  private static final long SILENCE_MILLIS_MAX = 5_000;
-
   private static final long WATCH_MILLIS = 1_000;
+  private static final long SWEEP_MILLIS = 100;
 
   /** What a router said when it opened the session. */
   record Description(
@@ -56,15 +52,9 @@ final class ClientSession {
   private final ClientSecurity security;
   private final ClientOptions options;
   private final Retries retries;
-  private final Duration patience;
-
-  /** The requests whose futures have not completed, by id. */
-  private final SortedMap<Long, ClientRequest> unanswered = new TreeMap<>();
-
-  /** The same for the requests that may wait, which must not hold down the others' {@code low}. */
-  private final Map<Long, ClientRequest> waiters = new LinkedHashMap<>();
-
-  private final BitSet lanes = new BitSet();
+  private final Deadlines deadlines;
+  private final Completions completions;
+  private final OpenRequests open = new OpenRequests();
 
   /** The requests that wait for the next connection, by id. */
   private final SortedMap<Long, ClientRequest> unsent = new TreeMap<>();
@@ -73,6 +63,7 @@ final class ClientSession {
   private Connection current = new Connection();
   private volatile @Nullable Description description;
   private long lastId;
+  private boolean isSweeping;
   private long nextAttemptNanos = System.nanoTime();
   private String lastFailure = "";
   private String closedWhy = "";
@@ -83,13 +74,15 @@ final class ClientSession {
       ClientSecurity security,
       ClientOptions options,
       Retries retries,
-      Duration patience) {
+      Duration patience,
+      Completions completions) {
     this.loop = loop;
     this.address = new RouterAddress(router);
     this.security = security;
     this.options = options;
     this.retries = retries;
-    this.patience = patience;
+    this.deadlines = new Deadlines(retries, options.effectiveTimeout(), patience);
+    this.completions = completions;
     this.lastId = options.firstId() - 1;
   }
 
@@ -102,8 +95,8 @@ final class ClientSession {
 
   private CompletableFuture<Link> dial(
       SocketAddress router, ClientValue session, Connection listener) {
-    Open open = new Open(session, false, Math.toIntExact(options.timeout().toMillis()));
-    return Link.open(loop, router, security, open, listener);
+    Open greeting = new Open(session, false, Math.toIntExact(options.timeout().toMillis()));
+    return Link.open(loop, router, security, greeting, listener);
   }
 
   /** Returns the description of the latest connection. May be called from any thread. */
@@ -112,44 +105,49 @@ final class ClientSession {
   }
 
   /** Sends a request with the next id. */
-  void send(
-      RequestForm form,
-      FieldDetails details,
-      Row fields,
-      Duration wait,
-      CompletableFuture<Reply> future) {
+  void send(ClientRequest request) {
     if (!closedWhy.isEmpty()) {
-      future.completeExceptionally(new RequestException(RefusalReason.UNREACHABLE, closedWhy));
-    } else if (unanswered.size() + waiters.size() >= options.outstandingMax()) {
-      future.completeExceptionally(
-          new RequestException(
-              RefusalReason.BUSY,
-              "this client already has "
-                  + options.outstandingMax()
-                  + " requests in flight; the request was not sent, retry it later"));
+      report(request, RefusalReason.UNREACHABLE, closedWhy);
+    } else if (open.size() >= options.outstandingMax()) {
+      report(
+          request,
+          RefusalReason.BUSY,
+          "this client already has "
+              + options.outstandingMax()
+              + " requests in flight; the request was not sent, retry it later");
     } else {
-      ClientRequest request = new ClientRequest(++lastId, form, details, fields, future);
-      if (wait.isZero() || !details.canWait()) {
-        unanswered.put(request.id, request);
-      } else {
-        request.lane = lanes.nextClearBit(0);
-        request.waitMillis = wait.toMillis();
-        lanes.set(request.lane);
-        waiters.put(request.id, request);
-      }
-      begin(request);
+      request.id = ++lastId;
+      open.add(request);
+      sweepLater();
+      submit(request);
     }
   }
 
   /** Sends a request whose outcome is ignored, or drops it if there is no room or connection. */
-  void post(RequestForm form, FieldDetails details, Row fields) {
+  void post(ClientRequest request) {
     if (closedWhy.isEmpty() && (current.link != null || unsent.size() < options.outstandingMax())) {
-      begin(new ClientRequest(++lastId, form, details, fields, null));
+      request.id = ++lastId;
+      submit(request);
     }
   }
 
-  /** Fails the waiting requests, and closes all connections. */
+  /** Stops waiting for a request and retrying it. Returns false if it has already ended. */
+  boolean abandon(ClientRequest request) {
+    if (!forget(request)) {
+      return false;
+    }
+    if (request.connection instanceof Connection carrier) {
+      if (request.lane != Release.NO_LANE && carrier.link != null) {
+        carrier.link.release(new Release(request.lane, request.id + 1));
+      }
+      carrier.drop(request);
+    }
+    return true;
+  }
+
+  /** Releases the answers, fails the waiting requests, and closes all connections. */
   void close() {
+    release();
     end("the client was closed");
     List.copyOf(connections).forEach(Connection::close);
   }
@@ -160,15 +158,12 @@ final class ClientSession {
         || request.details.types().equals(description().details(request.form.name()).types());
   }
 
-  private void begin(ClientRequest request) {
-    if (retries.areEnabled() || request.lane >= 0) {
-      request.startClocks();
-    }
-    submit(request);
-  }
-
   private void submit(ClientRequest request) {
     Link link = current.link;
+    if (request.isCancelled()) {
+      forget(request);
+      return;
+    }
     if (link == null) {
       postpone(request);
       return;
@@ -193,59 +188,79 @@ final class ClientSession {
       return;
     }
     try {
-      link.send(number, request.id, low(request), request.fields);
+      link.send(number, request.id, open.low(request), request.fields);
     } catch (IllegalArgumentException removedNode) {
       fail(request, RefusalReason.INVALID, removedNode.getMessage() + " in the new program");
       return;
     }
     if (request.future != null) {
       request.connection = current;
-      request.sentAtMillis = retries.areEnabled() ? request.ageMillis() : 0;
+      request.sentAtMillis = request.ageMillis();
       current.inFlight++;
     }
   }
 
-  private long low(ClientRequest request) {
-    if (request.lane >= 0) {
-      return new Wait(request.lane, Math.max(0, request.waitMillis - request.ageMillis())).low();
-    }
-    return unanswered.isEmpty() ? request.id : Math.min(request.id, unanswered.firstKey());
+  private boolean forget(ClientRequest request) {
+    unsent.remove(request.id);
+    return open.remove(request);
   }
 
-  private void forget(ClientRequest request) {
-    if (request.lane < 0) {
-      unanswered.remove(request.id);
-    } else if (waiters.remove(request.id) != null) {
-      lanes.clear(request.lane);
+  private void release() {
+    Link link = current.link;
+    if (link != null) {
+      open.takeReleases().forEach(link::release);
     }
   }
 
   private void postpone(ClientRequest request) {
     unsent.put(request.id, request);
-    if (!request.hasDeadline || retries.areEnabled()) {
-      request.hasDeadline = true;
-      later(
-          retries.areEnabled() ? request.millisLeft(retries) : patience.toMillis(),
-          () -> expire(request));
+    if (request.postponedAtMillis < 0) {
+      request.postponedAtMillis = request.ageMillis();
+    }
+    sweepLater();
+  }
+
+  private void sweepLater() {
+    if (!isSweeping) {
+      isSweeping = true;
+      later(SWEEP_MILLIS, this::sweep);
     }
   }
 
-  private void expire(ClientRequest request) {
-    // A wait can outlast several routers.
-    request.isOverdue = request.lane < 0 || request.ageMillis() > request.waitMillis;
-    request.hasDeadline = request.isOverdue;
-    if (unsent.containsKey(request.id)) {
-      fail(
-          request,
-          RefusalReason.STOPPING,
-          "the client has reached only routers that are stopping or down; the request was not sent");
+  /** Ends the requests whose time is up, whatever their routers and the callbacks do. */
+  private void sweep() {
+    isSweeping = false;
+    for (ClientRequest request : unsent.values().stream().filter(deadlines::isOverdue).toList()) {
+      fail(request, request.lastReason, request.lastDetail);
+    }
+    for (ClientRequest request : open.all().filter(deadlines::hasExpired).toList()) {
+      if (abandon(request)) {
+        report(
+            request,
+            RefusalReason.TIME_OUT,
+            "the router has not responded in time; the request may still take effect");
+      }
+    }
+    if (open.isReleaseDue()) {
+      release();
+    }
+    if (completions.check() || !open.isIdle() || !unsent.isEmpty()) {
+      sweepLater();
     }
   }
 
   private void fail(ClientRequest request, RefusalReason reason, String detail) {
     forget(request);
-    unsent.remove(request.id);
-    request.fail(reason, detail);
+    report(request, reason, detail);
+  }
+
+  private void report(ClientRequest request, RefusalReason reason, String detail) {
+    CompletableFuture<Reply> future = request.future;
+    if (future != null) {
+      RequestException failure = request.failure(reason, detail);
+      completions.add(() -> future.completeExceptionally(failure));
+      sweepLater();
+    }
   }
 
   /** Ends an attempt, and also the request unless a retry is safe and can help. */
@@ -255,6 +270,8 @@ final class ClientSession {
       fail(request, reason, detail);
       return;
     }
+    request.lastReason = reason;
+    request.lastDetail = detail;
     unsent.put(request.id, request);
     later(
         request.nextPauseMillis(),
@@ -354,10 +371,8 @@ final class ClientSession {
       }
     }
 
-    /** Closes the connection if its router does not even report timeouts. */
     private void watch() {
-      long limit = options.effectiveTimeout().toMillis() + SILENCE_MILLIS_MAX;
-      if (carried().anyMatch(request -> request.silentMillis() > limit)) {
+      if (carried().anyMatch(deadlines::isSilent)) {
         close();
       } else if (link != null) {
         later(WATCH_MILLIS, this::watch);
@@ -365,8 +380,7 @@ final class ClientSession {
     }
 
     private Stream<ClientRequest> carried() {
-      return Stream.concat(unanswered.values().stream(), waiters.values().stream())
-          .filter(request -> equals(request.connection));
+      return open.all().filter(request -> equals(request.connection));
     }
 
     @Override
@@ -382,8 +396,9 @@ final class ClientSession {
       if (reply.idColumn() >= 0 && row.get(reply.idColumn()) instanceof Value.IntValue id) {
         ClientRequest request = take(id.value());
         if (request != null && request.future != null) {
+          CompletableFuture<Reply> future = request.future;
           forget(request);
-          request.future.complete(new Reply(reply, row));
+          completions.add(() -> future.complete(new Reply(reply, row)));
         }
       }
     }
@@ -394,9 +409,12 @@ final class ClientSession {
       if (request == null) {
         return;
       }
+      if (reason == RefusalReason.BUSY) {
+        open.releaseSoon();
+      }
       if (reason != RefusalReason.STOPPING
           || !isRetiring
-          || request.isOverdue
+          || deadlines.isOverdue(request)
           || !closedWhy.isEmpty()) {
         retryOrFail(request, reason, detail);
       } else if (equals(current)) {
@@ -410,17 +428,18 @@ final class ClientSession {
      * Returns the request with this id, if this connection carries it, and no longer carries it.
      */
     private @Nullable ClientRequest take(long id) {
-      ClientRequest request = unanswered.get(id);
-      if (request == null) {
-        request = waiters.get(id);
-      }
+      ClientRequest request = open.get(id);
       if (request == null || !equals(request.connection)) {
         return null;
       }
+      drop(request);
+      return request;
+    }
+
+    void drop(ClientRequest request) {
       request.connection = null;
       inFlight--;
       closeIfDone();
-      return request;
     }
 
     private void closeIfDone() {
@@ -430,10 +449,10 @@ final class ClientSession {
     }
 
     void close() {
-      Link open = link;
-      if (open != null) {
-        open.flush();
-        open.close();
+      Link closing = link;
+      if (closing != null) {
+        closing.flush();
+        closing.close();
       }
     }
 
@@ -446,7 +465,7 @@ final class ClientSession {
       } else if (equals(current) && !isRetiring) {
         end(why);
       } else if (equals(current)) {
-        later(patience.toMillis(), this::giveUp);
+        later(deadlines.patience().toMillis(), this::giveUp);
       }
       for (ClientRequest request : carried().toList()) {
         request.connection = null;

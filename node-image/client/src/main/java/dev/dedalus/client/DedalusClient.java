@@ -14,20 +14,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * A session with a running protocol, over a connection to a router. Any thread may send requests,
- * and their futures complete on the connection's thread. If the router announces that it stops, the
- * client connects to the same address again and resumes the session. If the connection breaks, all
- * unanswered requests fail, but they may still take effect. {@link Retries} change that.
+ * A session with a running protocol, over a connection to a router. Any thread may send requests.
+ * Their futures complete in order on one thread of the client, and on further threads while a
+ * callback delays others. Cancelling a future ends its wait and its retries. If the router
+ * announces that it stops, the client connects to the same address again and resumes the session.
+ * If the connection breaks, all unanswered requests fail, but they may still take effect. {@link
+ * Retries} change that.
  */
 public final class DedalusClient implements AutoCloseable {
+  private static final Duration CONNECT_TIME_MAX = Duration.ofSeconds(30);
+
   private final EventLoopGroup group;
   private final EventLoop loop;
   private final ClientSession session;
+  private final Completions completions;
 
-  private DedalusClient(EventLoopGroup group, EventLoop loop, ClientSession session) {
+  private DedalusClient(
+      EventLoopGroup group, EventLoop loop, ClientSession session, Completions completions) {
+    this.completions = completions;
     this.group = group;
     this.loop = loop;
     this.session = session;
@@ -75,18 +84,29 @@ public final class DedalusClient implements AutoCloseable {
       ClientSecurity security,
       Retries retries,
       Duration patience) {
+    Completions completions = new Completions();
     EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    EventLoop loop = group.next();
+    ClientSession session =
+        new ClientSession(loop, router, security, options, retries, patience, completions);
+    DedalusClient client = new DedalusClient(group, loop, session, completions);
     try {
-      EventLoop loop = group.next();
-      ClientSession session = new ClientSession(loop, router, security, options, retries, patience);
-      session.open(router).join();
-      return new DedalusClient(group, loop, session);
+      session.open(router).orTimeout(CONNECT_TIME_MAX.toSeconds(), TimeUnit.SECONDS).join();
+      return client;
     } catch (CompletionException e) {
-      var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-      if (e.getCause() instanceof RequestException refused) {
-        throw refused;
-      }
-      throw e;
+      client.close();
+      throw switch (e.getCause()) {
+        case RequestException refused -> refused;
+        case TimeoutException _ ->
+            new RequestException(
+                RefusalReason.UNREACHABLE,
+                "no session at "
+                    + router
+                    + " has opened within "
+                    + CONNECT_TIME_MAX.toSeconds()
+                    + " s");
+        case null, default -> e;
+      };
     }
   }
 
@@ -124,8 +144,8 @@ public final class DedalusClient implements AutoCloseable {
 
   /**
    * Sends a request, and lets the service withhold a reply that means "not yet" for up to five
-   * minutes. The timeout starts after the wait. Closing the client ends the wait, but cancelling
-   * the future does not.
+   * minutes. The timeout starts after the wait. Closing the client or cancelling the future ends
+   * the wait.
    */
   public CompletableFuture<Reply> send(String request, Duration wait, Value... fields) {
     return send(session.description(), request, wait, fields);
@@ -143,8 +163,39 @@ public final class DedalusClient implements AutoCloseable {
     Row row = known.details(request).completed(form, Row.of(fields));
     known.codecs().check(known.catalogue().requestNumber(request), row);
     CompletableFuture<Reply> future = new CompletableFuture<>();
-    loop.execute(() -> session.send(form, known.details(request), row, wait, future));
+    ClientRequest call = new ClientRequest(form, known.details(request), row, wait, future);
+    if (completions.isFull()) {
+      future.completeExceptionally(
+          new RequestException(
+              RefusalReason.BUSY,
+              "too many callbacks of this client have not returned; the request was not sent"));
+    } else if (!execute(() -> session.send(call))) {
+      future.completeExceptionally(
+          new RequestException(RefusalReason.UNREACHABLE, "the client was closed"));
+    }
+    return whenAbandoned(future, () -> execute(() -> session.abandon(call)));
+  }
+
+  /** Runs an action if the user ends a future, as with {@code cancel} or {@code orTimeout}. */
+  private static <T> CompletableFuture<T> whenAbandoned(
+      CompletableFuture<T> future, Runnable action) {
+    var _ =
+        future.whenComplete((_, failure) -> {
+          if (failure != null && !(failure instanceof RequestException)) {
+            action.run();
+          }
+        });
     return future;
+  }
+
+  /** Runs a task on the connection's thread, or returns false if the client is closed. */
+  private boolean execute(Runnable task) {
+    try {
+      loop.execute(task);
+      return true;
+    } catch (RejectedExecutionException _) {
+      return false;
+    }
   }
 
   /**
@@ -185,7 +236,8 @@ public final class DedalusClient implements AutoCloseable {
                   : JavaValues.value(fields.get(field.name()), details.type(field), field.name());
             })
             .toArray(Value[]::new);
-    return send(known, request, wait, values).thenApply(reply -> named(reply, known));
+    CompletableFuture<Reply> sent = send(known, request, wait, values);
+    return whenAbandoned(sent.thenApply(reply -> named(reply, known)), () -> sent.cancel(false));
   }
 
   /**
@@ -227,13 +279,23 @@ public final class DedalusClient implements AutoCloseable {
     RequestForm form = known.catalogue().request(request);
     Row row = known.details(request).completed(form, Row.of(fields));
     known.codecs().check(known.catalogue().requestNumber(request), row);
-    loop.execute(() -> session.post(form, known.details(request), row));
+    ClientRequest call = new ClientRequest(form, known.details(request), row, Duration.ZERO, null);
+    execute(() -> session.post(call));
   }
 
-  /** Writes the pending requests and closes the connection. */
+  /** Writes the pending requests, ends all calls, and closes the connection. */
   @Override
   public void close() {
-    loop.execute(session::close);
+    // A loop that shuts down closes its connections before it runs its remaining tasks.
+    CompletableFuture<Boolean> written = new CompletableFuture<>();
+    if (execute(
+        () -> {
+          session.close();
+          written.complete(true);
+        })) {
+      written.completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
+    }
     group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    completions.close();
   }
 }

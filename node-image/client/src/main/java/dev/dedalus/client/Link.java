@@ -25,8 +25,10 @@ import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -94,15 +96,36 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
       EventLoop loop, SocketAddress router, ClientSecurity security, Open open, Listener listener) {
     Link link = new Link(open, listener, loop);
     List<ChannelHandler> handlers = new ArrayList<>();
+    CompletableFuture<?> prepared = CompletableFuture.completedFuture(handlers);
     try {
       security.engine(router).map(SslHandler::new).ifPresent(handlers::add);
       if (security.tokens().isPresent()) {
-        handlers.add(new TokenRenewal(security.tokens().get()));
+        prepared = TokenRenewal.start(security.tokens().get()).thenAccept(handlers::add);
       }
     } catch (IOException e) {
-      return CompletableFuture.failedFuture(
-          new RequestException(RefusalReason.UNAUTHENTICATED, String.valueOf(e.getMessage())));
+      prepared = CompletableFuture.failedFuture(e);
     }
+    var _ =
+        prepared.whenCompleteAsync(
+            (_, failure) -> {
+              if (failure != null) {
+                Throwable cause =
+                    Objects.requireNonNullElse(
+                        failure instanceof CompletionException ? failure.getCause() : null,
+                        failure);
+                link.opening.completeExceptionally(
+                    new RequestException(
+                        RefusalReason.UNAUTHENTICATED, String.valueOf(cause.getMessage())));
+              } else if (!link.opening.isDone()) {
+                connect(link, loop, router, handlers);
+              }
+            },
+            loop);
+    return link.opening;
+  }
+
+  private static void connect(
+      Link link, EventLoop loop, SocketAddress router, List<ChannelHandler> handlers) {
     ChannelFuture connecting =
         new Bootstrap()
             .group(loop)
@@ -133,7 +156,6 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
             var unusedClose = connecting.channel().close();
           }
         });
-    return link.opening;
   }
 
   /** Returns the open session. */
@@ -201,6 +223,18 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
       ctx.executor().execute(() -> listener.refused(id, RefusalReason.TOO_LARGE, detail));
     } else if (batch.bytes() > BATCH_BYTES) {
       write(ctx);
+    }
+  }
+
+  /** Stages a release after the earlier requests, unless the router does not offer releases. */
+  void release(Release release) {
+    ChannelHandlerContext ctx = context;
+    if (ctx != null && requireOpened().offersRelease()) {
+      write(ctx);
+      ByteBuf out = ctx.alloc().ioBuffer();
+      release.write(out);
+      var _ = ctx.write(out);
+      pass.add(this);
     }
   }
 

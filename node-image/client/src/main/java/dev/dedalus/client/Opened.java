@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param payloadBytesMax the maximum encoded size of one request's fields
  * @param forbidden the requests that the caller may not send at present
  * @param offersRetire whether the router understands {@link Retire}
+ * @param offersRelease whether it understands {@link Release}
  * @param details those of each request and reply that has any, by name
  * @param deployment the identity of the deployment, if the router states one
  */
@@ -27,6 +28,7 @@ public record Opened(
     Catalogue catalogue,
     List<String> forbidden,
     boolean offersRetire,
+    boolean offersRelease,
     Map<String, FieldDetails> details,
     Optional<String> deployment) {
   public Opened {
@@ -34,25 +36,22 @@ public record Opened(
     details = Map.copyOf(details);
   }
 
-  /** Creates the response of a router that states no deployment. */
-  public Opened(
-      ClientValue session,
-      int payloadBytesMax,
-      Catalogue catalogue,
-      List<String> forbidden,
-      boolean offersRetire,
-      Map<String, FieldDetails> details) {
-    this(session, payloadBytesMax, catalogue, forbidden, offersRetire, details, Optional.empty());
-  }
-
-  /** Creates the response for a program without {@link FieldDetails}. */
+  /** Creates a response without {@link Release}, {@link FieldDetails} and a deployment. */
   public Opened(
       ClientValue session,
       int payloadBytesMax,
       Catalogue catalogue,
       List<String> forbidden,
       boolean offersRetire) {
-    this(session, payloadBytesMax, catalogue, forbidden, offersRetire, Map.of());
+    this(
+        session,
+        payloadBytesMax,
+        catalogue,
+        forbidden,
+        offersRetire,
+        false,
+        Map.of(),
+        Optional.empty());
   }
 
   /** Creates the response of a router that does not offer {@link Retire}. */
@@ -68,9 +67,7 @@ public record Opened(
 
   /** Appends the frame. */
   public void write(ByteBuf out) {
-    byte[] json =
-        CatalogueJson.write(catalogue, forbidden, offersRetire, details, deployment)
-            .getBytes(StandardCharsets.UTF_8);
+    byte[] json = CatalogueJson.write(this).getBytes(StandardCharsets.UTF_8);
     int start = FrameLayout.begin(out, FrameType.OPENED);
     out.writeLong(session.high());
     out.writeLong(session.low());
@@ -96,7 +93,8 @@ public record Opened(
             payloadBytesMax,
             CatalogueJson.read(json),
             CatalogueJson.forbidden(json),
-            CatalogueJson.offersRetire(json),
+            CatalogueJson.offers(json, "retire"),
+            CatalogueJson.offers(json, "release"),
             CatalogueJson.details(json),
             CatalogueJson.deployment(json));
       } catch (IllegalArgumentException e) {

@@ -49,7 +49,12 @@ public enum RefusalReason {
   /** No rule allows the caller to send the request. This attempt was not sent. */
   FORBIDDEN("forbidden", MALFORMED),
   /** The request would violate a constraint on the stored data, and had no effect. */
-  CONSTRAINT("constraint", MALFORMED);
+  CONSTRAINT("constraint", MALFORMED),
+  /**
+   * The id is below its session's {@code low}, so its answer is gone. An earlier attempt may have
+   * taken effect, and no further attempt will.
+   */
+  ANSWER_FREED("answer-freed", TIME_OUT);
 
   private static final RefusalReason[] REASONS = values();
 

@@ -32,11 +32,7 @@ final class RouterAddress {
             return given;
           }
         },
-        lookup -> {
-          Thread thread = new Thread(lookup, "dedalus-lookup");
-          thread.setDaemon(true);
-          thread.start();
-        });
+        Thread::startVirtualThread);
   }
 
   /** Makes the next attempt resolve the name. */

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -25,14 +27,16 @@ final class TokenRenewal extends ChannelInboundHandlerAdapter {
   /** Limits the looks at the source to one for all rejections in a read from the socket. */
   private boolean askedInThisRead;
 
-  /**
-   * Fetches the first token.
-   *
-   * @throws IOException if the source has no token
-   */
-  TokenRenewal(TokenSource source) throws IOException {
+  private boolean isFetching;
+
+  private TokenRenewal(TokenSource source, String first) {
     this.source = source;
-    this.presented = fetch();
+    this.presented = first;
+  }
+
+  /** Fetches the first token. The future fails if the source has none. */
+  static CompletableFuture<TokenRenewal> start(TokenSource source) {
+    return fetch(source).thenApply(first -> new TokenRenewal(source, first));
   }
 
   @Override
@@ -62,21 +66,40 @@ final class TokenRenewal extends ChannelInboundHandlerAdapter {
     ctx.fireChannelRead(bytes);
   }
 
+  /** Without a new token, the presented one may still be valid. If not, the requests say so. */
   private void renew(ChannelHandlerContext ctx) {
-    try {
-      String token = fetch();
-      if (!token.equals(presented)) {
-        presented = token;
-        write(ctx);
-        ctx.flush();
-      }
-    } catch (IOException | RuntimeException unavailable) {
-      // The presented token may still be valid. Once it expires, the requests fail and say so.
+    if (isFetching) {
+      return;
     }
+    isFetching = true;
+    CompletableFuture<String> next = fetch(source);
+    var _ =
+        next.whenCompleteAsync(
+            (token, failure) -> {
+              isFetching = false;
+              if (failure == null && !token.equals(presented)) {
+                presented = token;
+                write(ctx);
+                ctx.flush();
+              }
+            },
+            next.isDone() ? Runnable::run : ctx.executor());
   }
 
-  private String fetch() throws IOException {
-    String token = source.token();
+  /** The user's own source may block, so it gets a thread. */
+  private static CompletableFuture<String> fetch(TokenSource source) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            return checked(source.token());
+          } catch (IOException e) {
+            throw new CompletionException(e);
+          }
+        },
+        source instanceof TokenFile ? Runnable::run : Thread::startVirtualThread);
+  }
+
+  private static String checked(String token) throws IOException {
     if (!TOKEN.matcher(token).matches()) {
       throw new IOException(
           "a token must be one line of 1 to " + Authenticate.TOKEN_BYTES_MAX + " ASCII characters");

@@ -50,6 +50,8 @@ public enum FrameType {
   AUTHENTICATE(21),
   /** From a client, asks for a notice. From a router, tells the client to connect again. */
   RETIRE(22),
+  /** A client no longer needs the answers below an id. */
+  RELEASE(23),
   /** Opens one hop of a tunnel between processes, or confirms it. */
   RELAY(32),
   /** The sending node is in a long step, and is making progress. */

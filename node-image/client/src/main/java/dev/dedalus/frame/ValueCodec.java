@@ -128,7 +128,18 @@ public sealed interface ValueCodec {
   record OfString() implements ValueCodec {
     @Override
     public boolean accepts(Value value) {
-      return value instanceof StringValue;
+      return value instanceof StringValue(String text) && isUnicode(text);
+    }
+
+    /** UTF-8 has no encoding for half a surrogate pair, which would arrive as a question mark. */
+    private static boolean isUnicode(String text) {
+      for (int i = 0; i < text.length(); i++) {
+        if (Character.isSurrogate(text.charAt(i))
+            && Character.isBmpCodePoint(text.codePointAt(i++))) {
+          return false;
+        }
+      }
+      return true;
     }
 
     @Override

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -208,18 +209,75 @@ class ReconnectIT {
     CompletableFuture<DedalusClient> connecting = connect(Duration.ofMinutes(1));
     try (Router router = new Router().greet(true, PUT);
         DedalusClient client = connecting.join()) {
-      // The callback runs on the client's thread, so both posts are written in one pass.
-      CompletableFuture<Void> posted =
+      CompletableFuture<Reply> broken = client.send("put", KEY);
+      router.requests(1);
+      router.write(Retire::write);
+      router.hangUp();
+      assertEquals(RefusalReason.UNREACHABLE, reason(broken));
+      // Both posts wait for the next connection, so they are written in one pass.
+      client.post("put", KEY);
+      client.post("put", KEY);
+      try (Router next = new Router().greet(true, PUT)) {
+        assertEquals(List.of("0 2 2", "0 3 2"), next.requests(2));
+      }
+    }
+  }
+
+  @RepeatedTest(20)
+  void closingWritesThePendingRequests() throws Exception {
+    CompletableFuture<DedalusClient> connecting = connect(Duration.ofMinutes(1));
+    try (Router router = new Router().greet(true, PUT)) {
+      try (DedalusClient client = connecting.join()) {
+        client.post("put", KEY);
+      }
+      assertEquals(List.of("0 1 1"), router.requests(1));
+    }
+  }
+
+  @Test
+  void aSilentRouterDelaysNoCallBeyondItsTimeout() throws Exception {
+    ClientOptions options = ClientOptions.newSession().withTimeout(Duration.ofMillis(100));
+    var connecting =
+        CompletableFuture.supplyAsync(
+            () -> DedalusClient.connect(port.getLocalSocketAddress(), options));
+    try (Router _ = new Router().greet(true, PUT);
+        DedalusClient client = connecting.join()) {
+      assertEquals(RefusalReason.TIME_OUT, reason(client.send("put", KEY)));
+    }
+  }
+
+  @Test
+  void aCallbackCanWaitForAnotherCallAndCloseTheClient() throws Exception {
+    CompletableFuture<DedalusClient> connecting = connect(Duration.ofMinutes(1));
+    try (Router router = new Router().greet(true, PUT);
+        DedalusClient client = connecting.join()) {
+      CompletableFuture<Void> closed =
           client
               .send("put", KEY)
-              .thenRun(() -> {
-                client.post("put", KEY);
-                client.post("put", KEY);
-              });
+              .thenRun(() -> client.send("put", KEY).join())
+              .thenRun(client::close);
       router.requests(1);
       router.reply(1);
-      posted.join();
-      assertEquals(List.of("0 2 2", "0 3 2"), router.requests(2));
+      router.requests(1);
+      router.reply(2);
+      closed.join();
+      assertEquals(RefusalReason.UNREACHABLE, reason(client.send("put", KEY)));
+    }
+  }
+
+  @Test
+  void aCancelledCallIsNotRetriedAndDoesNotHoldDownTheLow() throws Exception {
+    var connecting = connect(new Retries(Duration.ofMinutes(1), Set.of("put")), Duration.ZERO);
+    try (Router broken = new Router().greet(true, PUT);
+        DedalusClient client = connecting.join()) {
+      CompletableFuture<NamedReply> cancelled = client.call("put", Map.of("key", 5));
+      var _ = client.send("put", KEY);
+      broken.requests(2);
+      cancelled.cancel(true);
+      broken.hangUp();
+      try (Router next = new Router().greet(true, PUT)) {
+        assertEquals(List.of("0 2 2"), next.requests(1));
+      }
     }
   }
 

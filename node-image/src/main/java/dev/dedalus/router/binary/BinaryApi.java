@@ -6,6 +6,7 @@ import dev.dedalus.client.Open;
 import dev.dedalus.client.Opened;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Refused;
+import dev.dedalus.client.Release;
 import dev.dedalus.client.Wait;
 import dev.dedalus.courier.Low;
 import dev.dedalus.frame.MalformedFrameException;
@@ -191,6 +192,12 @@ public final class BinaryApi {
         entry,
         new Submission(
             id, Low.fromClient(low, entry.storesAnswer()), fields, timeoutMillis, requester));
+  }
+
+  void release(ClientValue client, Release release) {
+    sink.release(
+        release.lane() == Release.NO_LANE ? client : SessionNumbers.ofLane(release.lane(), client),
+        release.low());
   }
 
   /** Unbinds a closed connection from its session. */

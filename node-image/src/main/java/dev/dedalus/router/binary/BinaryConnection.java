@@ -6,6 +6,7 @@ import dev.dedalus.client.Open;
 import dev.dedalus.client.Opened;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Refused;
+import dev.dedalus.client.Release;
 import dev.dedalus.client.ReplyBatch;
 import dev.dedalus.client.RequestBatch;
 import dev.dedalus.client.Retire;
@@ -103,6 +104,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
         case AUTHENTICATE -> authenticate(ctx, Authenticate.read(frame));
         case OPEN -> open(ctx, Open.read(frame));
         case REQUESTS -> take(frame);
+        case RELEASE -> release(Release.read(frame));
         case RETIRE -> {
           Retire.read(frame);
           wantsNotice = true;
@@ -156,6 +158,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
             requests.catalogue(),
             forbidden,
             true,
+            true,
             requests.details(),
             requests.deployment())
         .write(out);
@@ -194,6 +197,15 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
             requests.submit(client, number, id, low, fields, timeoutMillis, this);
           }
         });
+  }
+
+  private void release(Release release) throws MalformedFrameException {
+    if (session == null) {
+      throw new MalformedFrameException("received a RELEASE frame before the OPEN frame");
+    }
+    if (authentication == null || authentication.isValid()) {
+      requests.release(session, release);
+    }
   }
 
   /** Rejects a request that the caller may not send, and returns false in that case. */

@@ -15,15 +15,17 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Serves {@code /v1/batch} and {@code /v1/sessions} (docs/reference/batches.md). */
+/** Serves batches and their sessions (docs/reference/batches.md). */
 final class BatchApi {
   static final String BATCH = "/v1/batch";
   static final String SESSIONS = "/v1/sessions";
+  static final String RELEASE = "/v1/release";
 
   private static final List<String> MEMBERS = List.of("request", "fields", "id", "key", "wait");
 
@@ -58,6 +60,27 @@ final class BatchApi {
     json.put("session", SessionNumbers.digits(numbers.draw()));
     types.deduplicated().forEach(json.putArray("deduplicated")::add);
     exchange.complete(HttpResponseStatus.OK, "application/json", json.toString());
+  }
+
+  /** Releases all sessions in the body, or none if one is invalid. */
+  void release(
+      FullHttpRequest request, Optional<HttpAuthentication> authentication, HttpExchange exchange)
+      throws ProblemException {
+    byte[] body = ByteBufUtil.getBytes(request.content());
+    JsonNode lows = fields.parse(body, new BatchLine(0, body.length));
+    if (!lows.isObject()) {
+      throw new ProblemException(Problem.body("expected an object such as {SESSION: LOW}"));
+    }
+    List<BatchSession> sessions = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> member : lows.properties()) {
+      sessions.add(BatchSession.of(member.getKey(), member.getValue().asText()));
+    }
+    String caller = authentication.isPresent() ? authentication.get().scope() : null;
+    for (BatchSession one : sessions) {
+      sink.release(
+          caller == null ? one.number() : SessionNumbers.ofCaller(caller, one.number()), one.low());
+    }
+    exchange.complete(HttpResponseStatus.OK, "application/json", "{}");
   }
 
   /**

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The query parameters {@code session} and {@code low} of a batch. */
+/** The {@code session} and the {@code low} of a batch or a release. */
 record BatchSession(ClientValue number, long low) {
   /** A generated session starts with the bit 1. */
   private static final Pattern NUMBER = Pattern.compile("[89a-f][0-9a-f]{31}");
@@ -20,12 +20,17 @@ record BatchSession(ClientValue number, long low) {
     if (sessions == null && !uri.parameters().containsKey("low")) {
       return Optional.empty();
     }
-    String digits = sessions == null ? "" : sessions.getFirst();
+    return Optional.of(
+        of(
+            sessions == null ? "" : sessions.getFirst(),
+            uri.parameters().getOrDefault("low", List.of("")).getFirst()));
+  }
+
+  static BatchSession of(String digits, String low) throws ProblemException {
     if (!NUMBER.matcher(digits).matches()) {
       throw new ProblemException(
           Problem.parameter("session", "expected a session from POST /v1/sessions"));
     }
-    String low = uri.parameters().getOrDefault("low", List.of("")).getFirst();
     if (!LOW.matcher(low).matches()) {
       throw new ProblemException(
           Problem.parameter(
@@ -35,7 +40,7 @@ record BatchSession(ClientValue number, long low) {
         new ClientValue(
             HexFormat.fromHexDigitsToLong(digits, 0, 16),
             HexFormat.fromHexDigitsToLong(digits, 16, 32));
-    return Optional.of(new BatchSession(number, Long.parseLong(low)));
+    return new BatchSession(number, Long.parseLong(low));
   }
 
   /** Returns the identity of the request with this member {@code id}. */

@@ -92,6 +92,9 @@ public final class HttpApi {
         batches.submit(request, uri, timeoutMillis(uri, request), authentication, exchange);
       } else if (path.equals(BatchApi.SESSIONS)) {
         batches.openSession(exchange);
+      } else if (path.equals(BatchApi.RELEASE)) {
+        requireDecoded(request);
+        batches.release(request, authentication, exchange);
       } else if (methods == PathMethods.TAKES) {
         submit(path.substring(PREFIX.length()), uri, request, authentication, exchange);
       } else if (methods == PathMethods.TELLS) {
@@ -113,7 +116,7 @@ public final class HttpApi {
     }
     return switch (path) {
       case "/openapi.json" -> PathMethods.TELLS;
-      case BatchApi.BATCH, BatchApi.SESSIONS -> PathMethods.TAKES;
+      case BatchApi.BATCH, BatchApi.SESSIONS, BatchApi.RELEASE -> PathMethods.TAKES;
       case "*" -> PathMethods.ANY;
       default -> throw new ProblemException(Problem.noPath(path));
     };

@@ -81,6 +81,11 @@ public final class HttpAuthentication extends ChannelInboundHandlerAdapter {
     return require(access.authorize(require(verdict), request)).scope().orElse(null);
   }
 
+  /** Returns the name that separates the caller's sessions from others, if it has one. */
+  @Nullable String scope() throws ProblemException {
+    return require(verdict).scope().orElse(null);
+  }
+
   private Caller require(@Nullable Verdict given) throws ProblemException {
     return switch (given) {
       case Caller caller -> caller;

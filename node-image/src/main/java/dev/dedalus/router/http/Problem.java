@@ -164,6 +164,7 @@ record Problem(
       case CONSTRAINT -> of(409, "constraint", "Constraint violated", refused.detail());
       case KEY_REUSED -> of(422, "key-reused", "Idempotency key reused", refused.detail());
       case REPLY_TOO_LARGE -> of(500, "reply-too-large", "Reply too large", refused.detail());
+      case ANSWER_FREED -> of(500, "answer-freed", "Answer no longer stored", refused.detail());
       case FAILED -> of(500, "failed", "Request failed", refused.detail());
       case UNAUTHENTICATED -> unauthenticated(refused.detail(), "Bearer");
       case FORBIDDEN -> of(403, "forbidden", "Forbidden", refused.detail());

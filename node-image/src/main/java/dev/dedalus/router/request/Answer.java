@@ -33,6 +33,20 @@ public sealed interface Answer {
      */
     public static final Refused NOT_YET = new Refused(RefusalReason.BUSY, "not-yet");
 
+    /** The rejection of an id below its session's {@code low}, for which no node would answer. */
+    static final Refused ANSWER_FREED =
+        new Refused(
+            RefusalReason.ANSWER_FREED,
+            "this id is below its session's low, so its answer was freed; an earlier attempt may"
+                + " have taken effect, and this one had none");
+
+    /** The rejection of a session's request by a service, which frees answers by itself. */
+    static final Refused ANSWERS_FULL =
+        new Refused(
+            RefusalReason.BUSY,
+            "the budget for stored answers is used up, so this attempt had no effect; release idle"
+                + " sessions, and retry later");
+
     /** Decodes a refusal from another router. */
     public static Refused of(int number, String message) {
       RefusalReason reason = RefusalReason.of(number, message).orElse(RefusalReason.UNREACHABLE);

@@ -47,7 +47,7 @@ final class AnswerAdmission {
 
   private boolean tryAdmit(InFlightRequest request, Priority priority) {
     if (credit.isExhausted(request.entry().isConsumer() ? keyedPriority(request.entry()) : priority)
-        && !request.session().freesAnswers(request.shard(), request.low())) {
+        && !request.session().freesAnswers(request.shard(), request.id(), request.low())) {
       request.makeRetryOnly();
       return true;
     }
@@ -58,7 +58,7 @@ final class AnswerAdmission {
       request.reservedBytes = answerBytes(request);
       credit.reserveAnswer(request.reservedBytes);
     }
-    request.session().mayStore(request.shard(), request.id());
+    request.session().mayStore(request.shard(), request.id(), request.low());
     return true;
   }
 

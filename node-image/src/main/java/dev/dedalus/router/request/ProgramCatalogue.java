@@ -76,6 +76,7 @@ public final class ProgramCatalogue {
         of(program),
         List.of(),
         false,
+        false,
         details(program),
         deployment.map(DeploymentId::text));
   }

@@ -25,6 +25,7 @@ public record ProgramRejection(long id, Answer.Refused refusal) {
           case CONSTRAINT -> RefusalReason.CONSTRAINT;
           case KEY_REUSED -> RefusalReason.KEY_REUSED;
           case ANSWER_BUDGET -> RefusalReason.QUOTA;
+          case ANSWER_FREED -> RefusalReason.ANSWER_FREED;
           case FAILED -> RefusalReason.FAILED;
         };
     String detail = WireText.truncate(text(row, RejectReply.DETAIL_COLUMN), DETAIL_BYTES_MAX);

@@ -134,7 +134,11 @@ final class ReplyMatcher {
     } else if (pacing.failed(request, refusal)) {
       return;
     }
-    tracker.end(request, refusal);
+    boolean willPass =
+        refusal.reason() == RefusalReason.QUOTA
+            && request.entry().details().isDeduplicated()
+            && !request.hasIdempotencyKey();
+    tracker.end(request, willPass ? Refused.ANSWERS_FULL : refusal);
   }
 
   void replyTooLarge(int shard, ClientValue client, long id, String reply) {

@@ -156,6 +156,9 @@ public final class RequestTracker implements RequestPath {
           RequestFingerprints.refusal(client, request.id()));
     } else if (same != null) {
       join(same, request);
+    } else if (entry.storesAnswer() && session.hasFreed(request.id())) {
+      counters.errors(RefusalReason.ANSWER_FREED).increment();
+      refuse(session, request.id(), request.requester(), Refused.ANSWER_FREED);
     } else {
       int shard = shard(entry, request.fields());
       if (admit(session, entry, shard, request.id(), request.fields(), request.requester())) {

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a session at its home router: the number of its in-flight requests, and the receiver
- * of its unmatched replies. The router discards this state when the session has no connection and
- * no request in flight, but the session number remains valid.
+ * of its unmatched replies. The router may discard this state when the session has no connection
+ * and no request in flight, but the session number remains valid.
  */
 public final class Session {
   /** Receives the replies of a session that match no in-flight request. */
@@ -18,6 +18,9 @@ public final class Session {
     /** Receives an unmatched reply. A matched reply goes to its request's requesters instead. */
     void further(Answer.Replied reply);
   }
+
+  /** The number of ids from the {@code low} on that can pass a full budget as gaps. */
+  static final int GAP_IDS_MAX = 64;
 
   private final ClientValue client;
   private final int slot;
@@ -28,6 +31,9 @@ public final class Session {
 
   /** For each shard, the highest id whose answer the program may have stored, or 0. */
   private long[] highestStored = {};
+
+  /** The highest {@code low} of the requests whose answers may be stored, or 0. */
+  private long highestLow;
 
   Session(ClientValue client) {
     this.client = client;
@@ -52,19 +58,36 @@ public final class Session {
   }
 
   /** Records that a shard may store the answer to a request. */
-  void mayStore(int shard, long id) {
+  void mayStore(int shard, long id, Low low) {
     if (shard >= highestStored.length) {
       highestStored = Arrays.copyOf(highestStored, shard + 1);
     }
     highestStored[shard] = Math.max(highestStored[shard], id);
+    if (low instanceof Low.LowestOpenId(long lowest)) {
+      highestLow = Math.max(highestLow, lowest);
+    }
   }
 
-  /** Returns whether a shard may have answers of this session, and this low frees all of them. */
-  boolean freesAnswers(int shard, Low low) {
-    return low instanceof Low.LowestOpenId(long id)
-        && shard < highestStored.length
-        && highestStored[shard] > 0
-        && id > highestStored[shard];
+  /**
+   * Returns whether a request lets a shard free answers of this session. Either its low frees all
+   * of them, or it fills a gap that keeps the low from passing them.
+   */
+  boolean freesAnswers(int shard, long id, Low low) {
+    long highest = shard < highestStored.length ? highestStored[shard] : 0;
+    return low instanceof Low.LowestOpenId(long lowest)
+        && highest > 0
+        && (lowest > highest || (id < highest && id - lowest < GAP_IDS_MAX));
+  }
+
+  /** Returns whether the client has given up the answer to this id. */
+  boolean hasFreed(long id) {
+    return id < highestLow;
+  }
+
+  /** Returns whether a later request can depend on this state. No key has a later request. */
+  boolean mayHaveAnswers() {
+    return highestStored.length > 0
+        && !SessionNumbers.isOfIdempotencyKey(client, SessionNumbers.IDEMPOTENCY_KEY_ID);
   }
 
   /** Counts a new in-flight request. */

@@ -3,11 +3,19 @@ package dev.dedalus.router.request;
 import dev.dedalus.engine.storage.Table;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The bounded table of the active sessions whose home is this router. */
 final class SessionTable {
+  static final int IDLE_MAX = 4_096;
+
+  /** The latest inactive sessions that have answers, such as those between two HTTP batches. */
+  private final SequencedMap<ClientValue, Session> idle = new LinkedHashMap<>();
+
   private final Table places = new Table(2);
   private final int countMax;
   private @Nullable Session[] sessions = new Session[16];
@@ -40,7 +48,7 @@ final class SessionTable {
     if (places.size() >= countMax) {
       return Optional.empty();
     }
-    Session opened = new Session(client);
+    Session opened = Objects.requireNonNullElseGet(idle.remove(client), () -> new Session(client));
     int place = places.add();
     if (place >= sessions.length) {
       sessions = Arrays.copyOf(sessions, 2 * place);
@@ -55,6 +63,12 @@ final class SessionTable {
     if (place != Table.NONE) {
       places.remove(place);
       sessions[place] = null;
+      if (session.mayHaveAnswers()) {
+        idle.put(session.client(), session);
+        if (idle.size() > IDLE_MAX) {
+          idle.pollFirstEntry();
+        }
+      }
     }
   }
 

@@ -36,8 +36,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the features of a {@code service} to a sink: waiters, the courier, and reads from all
- * shards. Used by one thread.
+ * Adds the features of a {@code service} to a sink: waiters, the courier, releases of answers, and
+ * reads from all shards. Used by one thread.
  */
 public final class ServiceSink implements RequestSink {
   private static final Answer.Refused OUTBOX_FULL =
@@ -52,6 +52,7 @@ public final class ServiceSink implements RequestSink {
   private final ClientValue self;
 
   private final WaitingRequests waiting;
+  private final Optional<AnswerReleases> releases;
   private final Optional<Courier> courier;
   private final Optional<DeadLetters> deadLetters;
   private final Map<String, Declaration.Reply> replies;
@@ -86,6 +87,11 @@ public final class ServiceSink implements RequestSink {
     this.replies = ReplyMerger.declarations(program);
     this.waiting =
         new WaitingRequests(new Topics(program), path, numbers, this, channels.of(self), pass);
+    this.releases =
+        Optional.of(RouterProtocol.RELEASE)
+            .filter(RouterProtocol.channels(program)::contains)
+            .filter(program.globals()::containsKey)
+            .map(_ -> new AnswerReleases(channels.of(self), credit, shards));
     this.courier =
         Optional.of(program)
             .filter(Courier::isNeededBy)
@@ -175,6 +181,12 @@ public final class ServiceSink implements RequestSink {
     return waiting;
   }
 
+  /** Ends a session's waits below a low, and lets a service free the answers below it. */
+  public void release(ClientValue session, long low) {
+    waiting.cancel(session, low);
+    releases.ifPresent(all -> all.add(session, low));
+  }
+
   /** Returns the dead letters, if the program has channels or timers. */
   public Optional<DeadLetters> deadLetters() {
     return deadLetters;
@@ -209,6 +221,9 @@ public final class ServiceSink implements RequestSink {
   public void advance() {
     waiting.advance();
     waiters.set(waiting.size());
+    if (releases.isPresent() && !path.isCuttingOver()) {
+      releases.get().advance(path.nowMillis());
+    }
     if (courier.isPresent()) {
       activeCourier().advance();
       delivered.set(courier.get().delivered());

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,10 @@ public final class WaitingRequests {
       new Answer.Refused(
           RefusalReason.TIME_OUT,
           "the client has closed its half of the connection, which ends a wait");
+  private static final Answer.Refused CANCELLED =
+      new Answer.Refused(
+          RefusalReason.TIME_OUT,
+          "the client has released this id, which ends a wait; the request may have taken effect");
   private static final Answer.Refused UNANSWERED =
       new Answer.Refused(
           RefusalReason.TIME_OUT,
@@ -66,8 +71,8 @@ public final class WaitingRequests {
   private final Topics topics;
   private final Set<Request> requests = new LinkedHashSet<>();
 
-  /** A client can repeat a command while its earlier connection still waits. */
-  private final Map<WaitNotices.Command, SequencedSet<Request>> byCommand = new HashMap<>();
+  /** The sessions of clients. One can repeat a request while its earlier connection still waits. */
+  private final Map<ClientValue, SequencedSet<Request>> bySession = new HashMap<>();
 
   private Consumer<WaitNotices.Command> otherRouters = _ -> {};
 
@@ -168,9 +173,9 @@ public final class WaitingRequests {
             session.isEmpty(),
             path.nowMillis() + millis + given.timeoutMillis());
     requests.add(request);
-    if (canBeRepeated(request)) {
-      byCommand
-          .computeIfAbsent(request.command(), _ -> LinkedHashSet.newLinkedHashSet(1))
+    if (!request.isBorrowed) {
+      bySession
+          .computeIfAbsent(request.session, _ -> LinkedHashSet.newLinkedHashSet(1))
           .add(request);
     }
     scheduler.add(
@@ -264,9 +269,9 @@ public final class WaitingRequests {
   private void end(Request request, Answer answer) {
     if (requests.remove(request)) {
       scheduler.remove(request);
+      bySession.computeIfPresent(
+          request.session, (_, all) -> all.remove(request) && all.isEmpty() ? null : all);
       if (canBeRepeated(request)) {
-        byCommand.computeIfPresent(
-            request.command(), (_, all) -> all.remove(request) && all.isEmpty() ? null : all);
         wake(request.command());
         otherRouters.accept(request.command());
       }
@@ -292,11 +297,25 @@ public final class WaitingRequests {
    * one.
    */
   public void wake(WaitNotices.Command command) {
-    SequencedSet<Request> repeats = byCommand.get(command);
-    if (repeats != null) {
-      scheduler.wake(repeats.getFirst());
-      pass.add(dispatch);
-    }
+    ofSession(command.session())
+        .filter(one -> one.command().equals(command))
+        .findFirst()
+        .ifPresent(repeat -> {
+          scheduler.wake(repeat);
+          pass.add(dispatch);
+        });
+  }
+
+  /** Ends the waits of a session whose ids are below a low. */
+  void cancel(ClientValue session, long low) {
+    ofSession(session)
+        .filter(one -> one.submission.id() < low)
+        .toList()
+        .forEach(unwanted -> end(unwanted, CANCELLED));
+  }
+
+  private Stream<Request> ofSession(ClientValue session) {
+    return Stream.ofNullable(bySession.get(session)).flatMap(SequencedSet::stream);
   }
 
   void received(int shard, Row notification) {

@@ -193,6 +193,54 @@ class ReplicatedQuotaTest {
     assertEquals("retry-only", send(SESSION, "delete", 0, 9, 7));
   }
 
+  private void end(long id) {
+    router.tracker.rejected(0, SESSION, id, new Answer.Refused(RefusalReason.INVALID, "any"));
+  }
+
+  @Test
+  void aSessionWithoutAConnectionFreesItsAnswersToo() {
+    budget(MB, MB, MB, MB, MB, MB);
+    assertEquals("sent", send(SESSION, "delete", 0, 5, 5));
+    end(5);
+    assertEquals(0, router.tracker.sessions());
+    budget(0L, 0L, 0L, 0L, 0L, 0L);
+    assertEquals("sent", send(SESSION, "delete", 0, 6, 6));
+    end(6);
+    assertEquals("5 ANSWER_FREED", send(SESSION, "delete", 0, 5, 5));
+  }
+
+  @Test
+  void onlyTheLatestIdleSessionsAreRemembered() {
+    SessionTable table = new SessionTable(1);
+    for (int i = 0; i <= SessionTable.IDLE_MAX; i++) {
+      Session session = table.getOrOpen(new ClientValue(-1, i)).orElseThrow();
+      session.mayStore(0, 2, new Low.LowestOpenId(2));
+      table.closeIfUnused(session);
+    }
+    Session oldest = table.getOrOpen(new ClientValue(-1, 0)).orElseThrow();
+    assertFalse(oldest.hasFreed(1));
+    table.closeIfUnused(oldest);
+    assertTrue(table.getOrOpen(new ClientValue(-1, 1)).orElseThrow().hasFreed(1));
+  }
+
+  @Test
+  void theGapsThatHoldDownALowPassAFullBudget() {
+    budget(MB, MB, MB, MB, MB, MB);
+    assertEquals("sent", send(SESSION, "delete", 0, 1_000, 5));
+    budget(0L, 0L, 0L, 0L, 0L, 0L);
+    assertEquals("sent", send(SESSION, "delete", 0, 4 + Session.GAP_IDS_MAX, 5));
+    assertEquals("retry-only", send(SESSION, "delete", 0, 5 + Session.GAP_IDS_MAX, 5));
+  }
+
+  @Test
+  void aServiceAsksSessionsToRetryAtAFullBudget() {
+    router = router(SERVICE);
+    budget(0L, 0L, 0L, 0L, 0L, 0L);
+    assertEquals("retry-only", send(SESSION, "push", 0, 5, 5));
+    router.tracker.rejected(0, SESSION, 5, new Answer.Refused(RefusalReason.QUOTA, "budget"));
+    assertEquals(List.of("5 BUSY"), router.ended);
+  }
+
   @Test
   void concurrentReadsWaitUntilTheNodesHaveCountedTheEarlierAnswers() {
     budget(2 * MB, PLENTY, PLENTY, PLENTY, PLENTY, PLENTY);
