@@ -49,6 +49,7 @@ class ReplaceIT {
     assertRefused("first recover replica-1-0", "replica-0-0", "--allow-ready");
     // No process runs in these pods, as on a host that has just died.
     assertRefused("first recover replica-0-0, replica-2-0", "p-replica-1-0");
+    assertRefused("are ready, but do not respond: replica-0-0, replica-2-0", "p-replica-1-0");
     assertEquals(all, objects());
 
     patchStatus("pod/p-replica-1-0", READY.formatted("True"));

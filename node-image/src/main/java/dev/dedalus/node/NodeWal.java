@@ -131,6 +131,9 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
     }
     if (waitsFor.isEmpty()) {
       say.accept("waits for disk space: " + Causes.describe(because));
+      if (storage.isPresent()) {
+        storage.get().keptFiles().ifPresent(say);
+      }
     }
     waitsFor = Optional.of("waits for disk space");
     try {

@@ -323,6 +323,18 @@ public final class NodeStorage {
     return isExpendable && SetAsideFiles.delete(disk, log::warn);
   }
 
+  /** Says which files {@link #freeSpace} has kept, and how to give them up. */
+  public Optional<String> keptFiles() throws IOException {
+    if (SetAsideFiles.all(disk).isEmpty()) {
+      return Optional.empty();
+    }
+    return state
+        .recovery()
+        .map(own ->
+            "%s/lost-* may be the only copy of the data, so these files stay; expand the volume, or accept loss %s"
+                .formatted(disk, own.finding().original().id()));
+  }
+
   /** Starts to store the peers' positions and the postponed files, in the background. */
   public void savePeriodically() {
     peers.savePeriodically(this::retryPostponed);

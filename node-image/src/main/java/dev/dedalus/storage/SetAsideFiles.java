@@ -41,7 +41,7 @@ final class SetAsideFiles {
     return !names.isEmpty();
   }
 
-  private static List<String> all(Disk disk) throws IOException {
+  static List<String> all(Disk disk) throws IOException {
     return disk.names().stream().filter(NAME.asMatchPredicate()).toList();
   }
 

@@ -186,6 +186,8 @@ class NodeStorageTest {
     recovering.start();
     NodeStorage storage = recovering.storage();
     assertFalse(storage.freeSpace());
+    String id = storage.status().loss().orElseThrow().id();
+    assertTrue(storage.keptFiles().orElseThrow().endsWith("accept loss " + id));
     assertEquals(1, setAside(recovering).size());
 
     storage.continueSearch(storage.search().with("store-1-0", DataState.READY));

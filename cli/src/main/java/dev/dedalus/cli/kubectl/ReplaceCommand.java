@@ -105,7 +105,7 @@ final class ReplaceCommand implements Callable<Integer> {
       List<String> ready =
           names.stream().filter(other -> pods.isUp(podNames.getOrDefault(other, ""))).toList();
       Map<String, Endpoint> ports = connected.transferPorts(active, ready);
-      Replacement.requireRecoverable(placement, node, other -> Replacement.responds(other, ports));
+      Replacement.requireRespondingPeers(placement, node, ports);
       // This check comes last, because it makes the other nodes pause and write a snapshot.
       Replacement.requireNoLogGap(placement, node, ports);
       replace(connected, pods, podName);

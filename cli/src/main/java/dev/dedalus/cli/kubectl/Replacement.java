@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -110,12 +111,33 @@ final class Replacement {
     }
   }
 
-  /** Asks a node itself, because the pods of a dead host stay ready for about a minute. */
-  static boolean responds(PhysicalNode node, Map<String, Endpoint> ports) {
-    Endpoint port = ports.get(node.name());
-    if (port == null) {
-      return false;
+  /**
+   * Repeats {@link #requireRecoverable} with the nodes' own answers, because the pods of a dead host
+   * stay ready for about a minute.
+   *
+   * @param ready the state transfer ports of the nodes that are up
+   */
+  static void requireRespondingPeers(Placement placement, PhysicalNode node, Map<String, Endpoint> ready)
+      throws CommandException {
+    Set<String> silent = new TreeSet<>();
+    try {
+      requireRecoverable(
+          placement,
+          node,
+          other -> {
+            Endpoint port = ready.get(other.name());
+            if (port != null && !responds(other, port)) {
+              silent.add(other.name());
+            }
+            return port != null && !silent.contains(other.name());
+          });
+    } catch (CommandException refused) {
+      throw CommandException.input(
+          "%s. These nodes are ready, but do not respond: %s".formatted(refused.getMessage(), String.join(", ", silent)));
     }
+  }
+
+  private static boolean responds(PhysicalNode node, Endpoint port) {
     try {
       // The ping limits the wait for a frozen process, and only the greeting needs an answer.
       SnapshotClient.ping(node.name(), port);
