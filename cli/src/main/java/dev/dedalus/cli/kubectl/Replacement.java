@@ -112,13 +112,13 @@ final class Replacement {
   }
 
   /**
-   * Repeats {@link #requireRecoverable} with the nodes' own answers, because the pods of a dead host
-   * stay ready for about a minute.
+   * Repeats {@link #requireRecoverable} with the nodes' own answers, because the pods of a dead
+   * host stay ready for about a minute.
    *
    * @param ready the state transfer ports of the nodes that are up
    */
-  static void requireRespondingPeers(Placement placement, PhysicalNode node, Map<String, Endpoint> ready)
-      throws CommandException {
+  static void requireRespondingPeers(
+      Placement placement, PhysicalNode node, Map<String, Endpoint> ready) throws CommandException {
     Set<String> silent = new TreeSet<>();
     try {
       requireRecoverable(
@@ -133,7 +133,8 @@ final class Replacement {
           });
     } catch (CommandException refused) {
       throw CommandException.input(
-          "%s. These nodes are ready, but do not respond: %s".formatted(refused.getMessage(), String.join(", ", silent)));
+          "%s. These nodes are ready, but do not respond: %s"
+              .formatted(refused.getMessage(), String.join(", ", silent)));
     }
   }
 

@@ -182,19 +182,14 @@ final class ClientDriver implements AutoCloseable {
     }
   }
 
-  /** Ends the program as a crash would. */
-  void kill() {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
-  }
-
   @Override
   public void close() {
     input.close();
     try {
       process.onExit().orTimeout(1, TimeUnit.MINUTES).join();
     } finally {
-      kill();
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
     }
   }
 }

@@ -1,13 +1,16 @@
 package dev.dedalus.cli.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.cli.process.ClientDriver.Call;
 import dev.dedalus.cli.process.ClientDriver.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,8 @@ import org.junit.jupiter.params.provider.FieldSource;
 class SessionAnswersIT {
   private static final String EACH = "dev.dedalus.cli.process.ClientDriver#LIBRARIES";
   private static final int JOB_BYTES = 100_000;
+  private static final String TAKE =
+      "{\"request\": \"take\", \"fields\": {\"queue\": \"q\", \"timeout\": 3600000}, \"id\": %d}";
   private static final String MANIFEST =
       """
       apiVersion: dedalus.dev/v1alpha1
@@ -82,13 +87,17 @@ class SessionAnswersIT {
     return outcomes.stream().map(Outcome::fields).toList();
   }
 
-  private static List<JsonNode> pushAndTake(ClientDriver client, int jobs) {
+  private static void push(ClientDriver client, int jobs) {
     var pushes =
         IntStream.range(0, jobs)
             .mapToObj(i ->
                 Map.of("queue", "q", "body", i + "x".repeat(JOB_BYTES), "delay", 0, "attempts", 3))
             .toList();
     burst(client, "push", pushes, "pushed");
+  }
+
+  private static List<JsonNode> pushAndTake(ClientDriver client, int jobs) {
+    push(client, jobs);
     var takes = Collections.nCopies(jobs, Map.of("queue", "q", "timeout", 3_600_000));
     return burst(client, "take", takes, "taken");
   }
@@ -129,15 +138,42 @@ class SessionAnswersIT {
     }
   }
 
+  /** Takes jobs in a session whose low never rises, and returns the lines of the response. */
+  private List<JsonNode> takeInStuckSession(int firstId, int count) throws Exception {
+    String body =
+        IntStream.range(firstId, firstId + count)
+            .mapToObj(TAKE::formatted)
+            .collect(Collectors.joining("\n"));
+    String lines =
+        queue
+            .post("/v1/batch?timeout=60s&low=1&session=80" + "1".repeat(30), "text/plain", body)
+            .body();
+    return new ObjectMapper().readerFor(JsonNode.class).<JsonNode>readValues(lines).readAll();
+  }
+
   @Test
-  void aWorkerThatHasCrashedBlocksNoOther() throws Exception {
-    List<JsonNode> jobs;
-    try (ClientDriver crashing = ClientDriver.start("java", queue.url(), 120)) {
-      jobs = pushAndTake(crashing, manyJobs());
-      crashing.kill();
+  void aSessionThatHasVanishedBlocksNoOther() throws Exception {
+    try (ClientDriver client = ClientDriver.start("go", queue.url(), 120)) {
+      int jobs = manyJobs();
+      push(client, jobs);
+      List<JsonNode> lines = new ArrayList<>();
+      while (lines.stream().allMatch(line -> line.has("reply"))) {
+        assertTrue(lines.size() < jobs, "the answers never use up the budget");
+        lines.addAll(takeInStuckSession(lines.size() + 1, 20));
+      }
+      assertEquals(
+          429, lines.stream().mapToInt(line -> line.path("status").asInt()).max().orElseThrow());
+      List<JsonNode> taken =
+          lines.stream().filter(line -> line.has("reply")).map(line -> line.get("fields")).toList();
+
+      var rest =
+          Collections.nCopies(jobs - taken.size(), Map.of("queue", "q", "timeout", 3_600_000));
+      acknowledge(client, burst(client, "take", rest, "taken"));
+      acknowledge(client, taken);
+
+      String retry = takeInStuckSession(1, 1).toString();
+      assertTrue(retry.contains("answer-freed"), retry);
     }
-    try (ClientDriver living = ClientDriver.start("go", queue.url(), 120)) {
-      acknowledge(living, jobs);
-    }
+    awaitNoStoredJob();
   }
 }
