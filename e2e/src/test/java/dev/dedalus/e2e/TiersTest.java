@@ -39,6 +39,19 @@ class TiersTest {
   }
 
   @Test
+  void everyModuleRunsItsIntegrationTests() {
+    assertEquals(
+        List.of(),
+        Repository.files("").stream()
+            .map(Path::toString)
+            .filter(file -> file.endsWith("IT.java"))
+            .map(file -> Path.of(file.replaceFirst("src/test/.*", "pom.xml")))
+            .distinct()
+            .filter(pom -> Repository.lines(pom).stream().noneMatch(line -> line.contains("maven-failsafe-plugin")))
+            .toList());
+  }
+
+  @Test
   void everySlowGroupHasTests() {
     assertEquals(
         List.of(),

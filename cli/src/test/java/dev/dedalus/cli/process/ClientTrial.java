@@ -144,7 +144,9 @@ final class ClientTrial {
       kinds.merge(claimed, 1, Integer::sum);
     });
     System.out.println(name + ": " + kinds);
-    assertTrue(kinds.keySet().containsAll(List.of("total 1", "unknown", "not sent")), name + kinds);
+    assertTrue(kinds.keySet().containsAll(List.of("total 1", "unknown")), name + kinds);
+    // The Java client has no queue, so it has usually sent a whole burst before it sees a fault.
+    assertTrue(kinds.containsKey("not sent") || name.startsWith("java"), name + kinds);
   }
 
   /** The relay loses responses, so the client must retry calls that have run. */

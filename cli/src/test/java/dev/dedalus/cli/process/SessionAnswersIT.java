@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 class SessionAnswersIT {
   private static final String EACH = "dev.dedalus.cli.process.ClientDriver#LIBRARIES";
   private static final int JOB_BYTES = 100_000;
+  private static final String STUCK_SESSION = "80" + "1".repeat(30);
   private static final String TAKE =
       "{\"request\": \"take\", \"fields\": {\"queue\": \"q\", \"timeout\": 3600000}, \"id\": %d}";
   private static final String MANIFEST =
@@ -146,7 +147,7 @@ class SessionAnswersIT {
             .collect(Collectors.joining("\n"));
     String lines =
         queue
-            .post("/v1/batch?timeout=60s&low=1&session=80" + "1".repeat(30), "text/plain", body)
+            .post("/v1/batch?timeout=60s&low=1&session=" + STUCK_SESSION, "text/plain", body)
             .body();
     return new ObjectMapper().readerFor(JsonNode.class).<JsonNode>readValues(lines).readAll();
   }
@@ -174,6 +175,8 @@ class SessionAnswersIT {
       String retry = takeInStuckSession(1, 1).toString();
       assertTrue(retry.contains("answer-freed"), retry);
     }
+    // The service has freed only as much as it needed.
+    queue.post("/v1/release", "application/json", "{\"" + STUCK_SESSION + "\": 100000}");
     awaitNoStoredJob();
   }
 }
