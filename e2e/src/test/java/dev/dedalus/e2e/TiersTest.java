@@ -47,7 +47,9 @@ class TiersTest {
             .filter(file -> file.endsWith("IT.java"))
             .map(file -> Path.of(file.replaceFirst("src/test/.*", "pom.xml")))
             .distinct()
-            .filter(pom -> Repository.lines(pom).stream().noneMatch(line -> line.contains("maven-failsafe-plugin")))
+            .filter(pom ->
+                Repository.lines(pom).stream()
+                    .noneMatch(line -> line.contains("maven-failsafe-plugin")))
             .toList());
   }
 

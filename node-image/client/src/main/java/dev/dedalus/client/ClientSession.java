@@ -230,9 +230,7 @@ final class ClientSession {
   /** Ends the requests whose time is up, whatever their routers and the callbacks do. */
   private void sweep() {
     isSweeping = false;
-    for (ClientRequest request : unsent.values().stream().filter(deadlines::isOverdue).toList()) {
-      fail(request, request.lastReason, request.lastDetail);
-    }
+    failOverdue();
     for (ClientRequest request : open.all().filter(deadlines::hasExpired).toList()) {
       if (abandon(request)) {
         report(
@@ -246,6 +244,12 @@ final class ClientSession {
     }
     if (completions.check() || !open.isIdle() || !unsent.isEmpty()) {
       sweepLater();
+    }
+  }
+
+  private void failOverdue() {
+    for (ClientRequest request : unsent.values().stream().filter(deadlines::isOverdue).toList()) {
+      fail(request, request.lastReason, request.lastDetail);
     }
   }
 
@@ -475,6 +479,7 @@ final class ClientSession {
 
     private void giveUp() {
       if (equals(current)) {
+        failOverdue();
         end("the router has stopped, and no other accepted the session: " + lastFailure);
       }
     }

@@ -21,7 +21,7 @@ record Deadlines(Retries retries, Duration timeout, Duration patience) {
       return request.millisLeft(retries) <= 0;
     }
     long since = Math.max(request.postponedAtMillis, request.waitMillis);
-    return request.postponedAtMillis >= 0 && request.ageMillis() > since + patience.toMillis();
+    return request.postponedAtMillis >= 0 && request.ageMillis() >= since + patience.toMillis();
   }
 
   /** Returns whether a request must end although an attempt is open. */

@@ -90,7 +90,7 @@ public final class ServiceSink implements RequestSink {
     this.releases =
         Optional.of(RouterProtocol.RELEASE)
             .filter(RouterProtocol.channels(program)::contains)
-            .filter(program.globals()::containsKey)
+            .filter(channel -> program.globals().containsKey(channel))
             .map(_ -> new AnswerReleases(channels.of(self), credit, shards));
     this.courier =
         Optional.of(program)
