@@ -147,11 +147,11 @@ final class MemoryNetwork {
 
   /** Runs a step on each node whose timers are due. */
   void fireTimers() {
-    trace.endRequest();
     for (PhysicalNode node : physical.values()) {
       MemoryNode running = nodes.get(node.logical());
       List<Fact> due = running == null || isPaused() ? List.of() : running.takeTimers();
       if (!due.isEmpty()) {
+        trace.endRequest();
         step(node.logical(), due);
       }
     }
