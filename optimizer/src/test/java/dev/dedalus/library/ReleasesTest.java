@@ -43,7 +43,11 @@ class ReleasesTest {
                   Map.of(),
                   Map.of(
                       "lib/raft/releases.ded",
-                      Map.of("idle_reply_bytes = 4194304;", "idle_reply_bytes = 600;")))),
+                      Map.of(
+                          "idle_reply_bytes = 4194304;",
+                          "idle_reply_bytes = 600;",
+                          "releases_max = 1024;",
+                          "releases_max = 3;")))),
           SimulationSettings.of(0).withManualTimers());
   private final List<NodeValue> servers = group.nodes("server");
 
@@ -136,14 +140,18 @@ class ReleasesTest {
   }
 
   @Test
-  void smallRepliesMakeRoomOnceTheyAddUp() {
-    for (int client = 1; client <= 5; client++) {
+  void smallRepliesMakeRoomInBoundedRoundsOnceTheyAddUp() {
+    for (int client = 1; client <= 8; client++) {
       add(client, 2, 2, "");
     }
     stored();
     tell(RouterProtocol.RECLAIM);
     passFifteenSeconds();
     tell(RouterProtocol.RECLAIM);
-    assertEquals(List.of(), stored());
+    assertEquals(5, stored().size());
+    tell(RouterProtocol.RECLAIM);
+    assertEquals(2, stored().size());
+    tell(RouterProtocol.RECLAIM);
+    assertEquals(2, stored().size(), "the rest is below the threshold");
   }
 }

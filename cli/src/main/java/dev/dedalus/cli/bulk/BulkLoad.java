@@ -9,6 +9,7 @@ import dev.dedalus.client.Reply;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Value.ClientValue;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -35,6 +36,9 @@ final class BulkLoad {
 
   private static final int IN_FLIGHT_MAX = 512;
   private static final long PAUSE_MILLIS = 200;
+
+  /** Well below the 15 seconds for which a service keeps every answer. */
+  private static final long ANSWER_MILLIS_MIN = 10_000;
 
   /** What to do with the rows of an earlier command whose outcome can no longer be learned. */
   enum Uncertain {
@@ -71,6 +75,9 @@ final class BulkLoad {
   private long finishedMillis;
   private String lastRefusal = "";
 
+  /** Whether the service has raised the session's low, so that its ids are no longer of use. */
+  private boolean isSessionFreed;
+
   /** Why no further row is sent; empty while the load continues. */
   private Optional<String> stop = Optional.empty();
 
@@ -91,7 +98,8 @@ final class BulkLoad {
   }
 
   /** Sends the remaining rows, and returns why it has stopped early, if it has. */
-  Optional<String> run(BooleanSupplier isInterrupted) throws IOException, InterruptedException {
+  Optional<String> run(BooleanSupplier isInterrupted)
+      throws IOException, InterruptedException, CommandException {
     for (long row = 0; row < before.done(); row++) {
       var _ = nextRow();
     }
@@ -118,7 +126,7 @@ final class BulkLoad {
       router.poll().forEach(this::ended);
       report.showProgress();
     }
-    save();
+    save(isSessionFreed ? leaveSession() : settings.identity());
     return stop.filter(_ -> window.done() < report.total())
         .map(reason ->
             reason
@@ -227,16 +235,22 @@ final class BulkLoad {
       round.put(row.number, row.fields);
     }
     if (!round.isEmpty()) {
-      save();
+      save(settings.identity());
       router.send(settings.form().name(), round, window.done() + 1);
     }
   }
 
-  private void save() throws IOException {
+  /** Returns the identity for the next command, in whose session no row counts as a retry. */
+  private Progress.Identity leaveSession() throws CommandException {
+    window.sent().forEach(row -> row.sinceMillis = 0);
+    return settings.identity().with(router.open(ClientValue.NOBODY).session());
+  }
+
+  private void save(Progress.Identity identity) throws IOException {
     file.write(
         new Progress(
             Progress.VERSION,
-            settings.identity(),
+            identity,
             before.deployment(),
             window.done(),
             window.marks(),
@@ -261,13 +275,21 @@ final class BulkLoad {
   private void refused(Pending row, RefusalReason reason, String detail) {
     row.mark = row.isRetry || reason.mayHaveTakenEffect() ? Progress.SENT : Progress.UNSENT;
     switch (reason) {
-      case INVALID, CONSTRAINT, TOO_LARGE, FAILED, REPLY_TOO_LARGE, KEY_REUSED, ANSWER_FREED -> {
+      case INVALID, CONSTRAINT, TOO_LARGE, FAILED, REPLY_TOO_LARGE, KEY_REUSED -> {
         report.failed(row.input.line(), reason.code(), detail);
         finish(row);
       }
       case BUSY, QUOTA, STOPPING, SESSION, TIME_OUT, UNREACHABLE, UNAUTHENTICATED -> {
         window.release(row);
         backOff(reason.message(detail));
+      }
+      case ANSWER_FREED -> {
+        // The router may have repeated the row, but a recent execution would still have its answer.
+        if (!row.isRetry && now() - row.sinceMillis < ANSWER_MILLIS_MIN) {
+          row.mark = Progress.UNSENT;
+        }
+        isSessionFreed = true;
+        stop("the service was short of space, and has freed the answers to this import");
       }
       case FORBIDDEN, MALFORMED -> stop(reason.message(detail));
     }

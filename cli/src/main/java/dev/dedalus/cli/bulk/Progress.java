@@ -42,6 +42,10 @@ record Progress(
     ClientValue session() {
       return new ClientValue(sessionHigh, sessionLow);
     }
+
+    Identity with(ClientValue session) {
+      return new Identity(target, input, scope, session.high(), session.low());
+    }
   }
 
   static Progress start(Identity identity, Optional<String> deployment) {

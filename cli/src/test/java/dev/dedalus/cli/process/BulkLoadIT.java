@@ -4,6 +4,8 @@ import static dev.dedalus.cli.process.Developed.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.cli.Golden;
 import dev.dedalus.cli.Outcome;
 import dev.dedalus.cli.bulk.BulkOptions;
@@ -43,6 +45,7 @@ class BulkLoadIT {
       rejectsByLine(dev);
       resumes(dev);
       asksAboutOldRows(dev);
+      continuesAfterItsAnswersWereFreed(dev);
       exportsWhatItCanLoad(dev);
       asksAboutAProgressFileOfVersion1(dev);
       refusesTheProgressOfOtherData(dev);
@@ -106,6 +109,36 @@ class BulkLoadIT {
         file + ":3: skipped",
         dev.api().call("people", "append", "--from", file, "--uncertain", "skip"));
     assertContains("\"0123\"", dev.run("query", "people", "people{email: \"old\", name}"));
+  }
+
+  private void continuesAfterItsAnswersWereFreed(Developed dev) throws Exception {
+    dev.run("call", "people", "add", "freed", "", "1");
+    String file = file("fourth.csv", "email,text\n" + rows(5, i -> "freed," + i));
+    crash(dev, file, 2, Duration.ZERO);
+    String slots = Files.readString(Path.of(file + ".progress"), StandardCharsets.ISO_8859_1);
+    JsonNode identity =
+        new ObjectMapper().readTree(slots.substring(slots.indexOf('{'))).path("identity");
+    String session =
+        "%016x%016x"
+            .formatted(identity.path("sessionHigh").asLong(), identity.path("sessionLow").asLong());
+    // This low also passes two rows that were never sent.
+    dev.api().post("/v1/release", "application/json", "{\"" + session + "\": 5}");
+    String retry =
+        "{\"request\": \"append\", \"fields\": {\"email\": \"freed\", \"text\": \"1\"}, \"id\": 2}";
+    String response;
+    do {
+      response = dev.api().post("/v1/batch?low=2&session=" + session, "text/plain", retry).body();
+    } while (response.contains("\"reply\""));
+    assertContains("answer-freed", response);
+
+    Outcome stopped = dev.api().call("people", "append", "--from", file);
+    assertEquals(3, stopped.status());
+    assertContains("has freed the answers", stopped.errors());
+    assertContains("unknown whether they took effect: 3. ", stopped.errors());
+    assertContains(
+        file + ":3: skipped",
+        dev.api().call("people", "append", "--from", file, "--uncertain", "skip"));
+    assertContains("\"01234\"", dev.run("query", "people", "people{email: \"freed\", name}"));
   }
 
   private void exportsWhatItCanLoad(Developed dev) throws IOException {

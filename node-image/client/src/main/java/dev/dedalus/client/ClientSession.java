@@ -131,18 +131,14 @@ final class ClientSession {
     }
   }
 
-  /** Stops waiting for a request and retrying it. Returns false if it has already ended. */
-  boolean abandon(ClientRequest request) {
-    if (!forget(request)) {
-      return false;
-    }
-    if (request.connection instanceof Connection carrier) {
+  /** Stops waiting for a request and retrying it. */
+  void abandon(ClientRequest request) {
+    if (forget(request) && request.connection instanceof Connection carrier) {
       if (request.lane != Release.NO_LANE && carrier.link != null) {
         carrier.link.release(new Release(request.lane, request.id + 1));
       }
       carrier.drop(request);
     }
-    return true;
   }
 
   /** Releases the answers, fails the waiting requests, and closes all connections. */
@@ -231,19 +227,25 @@ final class ClientSession {
   private void sweep() {
     isSweeping = false;
     failOverdue();
-    for (ClientRequest request : open.all().filter(deadlines::hasExpired).toList()) {
-      if (abandon(request)) {
-        report(
-            request,
-            RefusalReason.TIME_OUT,
-            "the router has not responded in time; the request may still take effect");
-      }
-    }
+    open.all().filter(deadlines::hasExpired).toList().forEach(this::expire);
     if (open.isReleaseDue()) {
       release();
     }
     if (completions.check() || !open.isIdle() || !unsent.isEmpty()) {
       sweepLater();
+    }
+  }
+
+  private void expire(ClientRequest request) {
+    Link.Listener carrier = request.connection;
+    abandon(request);
+    report(
+        request,
+        RefusalReason.TIME_OUT,
+        "the router has not responded in time; the request may still take effect");
+    // With short retries, every request would end before its connection counts as silent.
+    if (retries.areEnabled() && carrier instanceof Connection silent) {
+      silent.close();
     }
   }
 

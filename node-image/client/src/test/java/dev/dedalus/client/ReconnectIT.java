@@ -247,6 +247,25 @@ class ReconnectIT {
   }
 
   @Test
+  void aSilentConnectionIsReplacedHoweverShortTheRetriesAre() throws Exception {
+    var connecting =
+        CompletableFuture.supplyAsync(() ->
+            DedalusClient.connect(
+                port.getLocalSocketAddress(),
+                ClientOptions.newSession().withTimeout(Duration.ofMillis(100)),
+                ClientSecurity.NONE,
+                Retries.within(Duration.ofMillis(100))));
+    try (Router _ = new Router().greet(true, PUT);
+        DedalusClient client = connecting.join()) {
+      assertEquals(RefusalReason.TIME_OUT, reason(client.send("put", KEY)));
+      port.setSoTimeout(30_000);
+      try (Router next = new Router()) {
+        assertEquals(SESSION, next.open.session());
+      }
+    }
+  }
+
+  @Test
   void aCallbackCanWaitForAnotherCallAndCloseTheClient() throws Exception {
     CompletableFuture<DedalusClient> connecting = connect(Duration.ofMinutes(1));
     try (Router router = new Router().greet(true, PUT);
