@@ -27,6 +27,7 @@ enum ProductModule {
       "testing.service",
       "cost replication testing testing.sharding",
       "plan query",
+      "plan.candidates",
       "plan.search",
       "plan.explain advice.compare advice.source",
       "advice.edit",

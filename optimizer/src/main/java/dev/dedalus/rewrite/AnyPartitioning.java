@@ -28,7 +28,7 @@ import java.util.Optional;
  *
  * <p>Mechanism: senders choose the partition by hashing the whole row.
  */
-final class AnyPartitioning implements Rewrite {
+final class AnyPartitioning implements Rewrite.Partitioning {
   @Override
   public String name() {
     return "any-partitioning";

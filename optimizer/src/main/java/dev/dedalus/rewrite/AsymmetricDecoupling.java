@@ -70,7 +70,7 @@ import java.util.TreeSet;
  * The unsplit node might have no such step. Messages that U still holds at a crash are lost, as any
  * message may be.
  */
-final class AsymmetricDecoupling implements Rewrite {
+final class AsymmetricDecoupling implements Rewrite.GatedDecoupling {
   @Override
   public String name() {
     return "asymmetric-decoupling";

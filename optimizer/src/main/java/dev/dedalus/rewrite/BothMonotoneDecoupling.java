@@ -46,7 +46,7 @@ import java.util.SortedMap;
  * <p>Mechanism: each half forwards the relations that it derives and the other half reads. Both
  * parts retain them.
  */
-final class BothMonotoneDecoupling implements Rewrite {
+final class BothMonotoneDecoupling implements Rewrite.PlainDecoupling {
   @Override
   public String name() {
     return "both-monotone-decoupling";

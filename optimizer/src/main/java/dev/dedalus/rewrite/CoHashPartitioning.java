@@ -44,7 +44,7 @@ import dev.dedalus.placement.Placement;
  * all partitions are applied in one step, because together they are the first step of the unsplit
  * node.
  */
-final class CoHashPartitioning implements Rewrite {
+final class CoHashPartitioning implements Rewrite.Partitioning {
   @Override
   public String name() {
     return "co-hash-partitioning";

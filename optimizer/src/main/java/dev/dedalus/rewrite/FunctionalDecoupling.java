@@ -45,7 +45,7 @@ import java.util.TreeMap;
  * <p>Mechanism: the senders of the arrivals that C2 reads send them to the new part. C1 forwards
  * those of its relations that C2 reads. No state moves.
  */
-final class FunctionalDecoupling implements Rewrite {
+final class FunctionalDecoupling implements Rewrite.PlainDecoupling {
   @Override
   public String name() {
     return "functional-decoupling";

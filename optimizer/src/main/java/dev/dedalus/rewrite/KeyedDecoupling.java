@@ -43,7 +43,7 @@ import java.util.TreeSet;
  * <p>The precondition and the proof are in docs/internals/gates.md#keyed-decoupling. The catalogue
  * checks the conditions that all gates share ({@link GateRecovery}).
  */
-final class KeyedDecoupling implements Rewrite {
+final class KeyedDecoupling implements Rewrite.GatedDecoupling {
   static final String NAME = "keyed-decoupling";
 
   @Override

@@ -53,7 +53,7 @@ import java.util.TreeSet;
  * <p>Mechanism: the senders of the arrivals that C2 reads send them to the new part. C1 forwards
  * those of its relations that C2 reads, and both parts retain them.
  */
-final class MonotoneDecoupling implements Rewrite {
+final class MonotoneDecoupling implements Rewrite.PlainDecoupling {
   @Override
   public String name() {
     return "monotone-decoupling";

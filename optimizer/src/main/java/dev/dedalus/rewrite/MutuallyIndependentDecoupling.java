@@ -33,7 +33,7 @@ import java.util.Optional;
  *
  * <p>Mechanism: the senders of the arrivals that the moved rules read send them to the new part.
  */
-final class MutuallyIndependentDecoupling implements Rewrite {
+final class MutuallyIndependentDecoupling implements Rewrite.PlainDecoupling {
   @Override
   public String name() {
     return "mutually-independent-decoupling";

@@ -67,7 +67,7 @@ import java.util.SortedSet;
  *       last acknowledgement.
  * </ol>
  */
-final class PartialPartitioning implements Rewrite {
+final class PartialPartitioning implements Rewrite.Partitioning {
   @Override
   public String name() {
     return "partial-partitioning";

@@ -7,6 +7,18 @@ import dev.dedalus.placement.Placement;
  * (docs/internals/rewrites.md#correctness-guarantee).
  */
 public interface Rewrite {
+  /**
+   * Moves rules into a new part, without a gate or a shared restart. The planner tries every such
+   * rewrite on each set of rules that it considers moving.
+   */
+  interface PlainDecoupling extends Rewrite {}
+
+  /** Moves rules into a new part, and adds a gate between the two parts. */
+  interface GatedDecoupling extends Rewrite {}
+
+  /** Spreads a part over several nodes. */
+  interface Partitioning extends Rewrite {}
+
   /** The name of the rewrite in plans, such as {@code co-hash-partitioning}. */
   String name();
 

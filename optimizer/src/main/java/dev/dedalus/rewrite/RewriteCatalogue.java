@@ -35,7 +35,7 @@ public final class RewriteCatalogue {
 
   private RewriteCatalogue() {}
 
-  /** All rewrites, in the order in which explanations list them. */
+  /** All rewrites, in the order in which explanations list them and the planner tries them. */
   public static List<Rewrite> all() {
     return ALL;
   }
@@ -43,6 +43,11 @@ public final class RewriteCatalogue {
   /** Finds a rewrite by its name. */
   public static Optional<Rewrite> find(String name) {
     return ALL.stream().filter(rewrite -> rewrite.name().equals(name)).findFirst();
+  }
+
+  /** Whether the rewrite with this name is of a kind, such as {@link Rewrite.Partitioning}. */
+  public static boolean is(String name, Class<? extends Rewrite> kind) {
+    return find(name).filter(kind::isInstance).isPresent();
   }
 
   /**

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * partition gets a shard. Shards share no row and no message, so it does not matter which process
  * runs which shard.
  */
-public final class ShardPartitioning implements Rewrite {
+public final class ShardPartitioning implements Rewrite.Partitioning {
   /** The name of this rewrite in plans. */
   public static final String NAME = "shard-partitioning";
 

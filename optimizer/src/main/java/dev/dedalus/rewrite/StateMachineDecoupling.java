@@ -56,7 +56,7 @@ import java.util.SequencedMap;
  * <p>A step of C1 whose batch would be empty changes nothing for C2, which could only send repeats
  * in it. C2 runs later than C1, which delays its messages as the network could have done.
  */
-final class StateMachineDecoupling implements Rewrite {
+final class StateMachineDecoupling implements Rewrite.GatedDecoupling {
   @Override
   public String name() {
     return "state-machine-decoupling";

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * exceeds that of the unsplit node. That node may therefore forget each row that a partition
  * forgets, and it may keep all others.
  */
-final class WatermarkPartitioning implements Rewrite {
+final class WatermarkPartitioning implements Rewrite.Partitioning {
   @Override
   public String name() {
     return "watermark-partitioning";

@@ -134,6 +134,12 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
     return columns.size();
   }
 
+  /** Whether the relation can hold only one row: it has no columns, or is a keyless register. */
+  public boolean hasOneRow() {
+    return arity() == 0
+        || table.flatMap(Table::register).filter(register -> register.key().isEmpty()).isPresent();
+  }
+
   /** Whether its facts arrive: a channel, request or timer, the clock or a signal. */
   public boolean isArrival() {
     return kind == Kind.REQUEST

@@ -1,6 +1,8 @@
 package dev.dedalus.plan.explain;
 
 import dev.dedalus.rewrite.Refusal;
+import dev.dedalus.rewrite.Rewrite;
+import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,7 +57,7 @@ public record RefusalGroup(String component, String attempt, String reason, bool
   }
 
   private static boolean isPartitioning(Refusal refusal) {
-    return refusal.rewrite().endsWith("-partitioning");
+    return RewriteCatalogue.is(refusal.rewrite(), Rewrite.Partitioning.class);
   }
 
   private static String attempt(List<Refusal> same) {

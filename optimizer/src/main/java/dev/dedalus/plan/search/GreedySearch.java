@@ -2,6 +2,7 @@ package dev.dedalus.plan.search;
 
 import dev.dedalus.cost.WaterFilling.Group;
 import dev.dedalus.placement.Part;
+import dev.dedalus.plan.candidates.Phase;
 import dev.dedalus.rewrite.Step;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Searches greedily by decoupling the busiest part in the most helpful way until no change or small
@@ -32,16 +32,16 @@ final class GreedySearch {
   private static final int SMALL_CHANGES_MAX = 3;
 
   /** Such a change must reduce the busiest node's load to less than this share. */
-  private static final double LESS_AT_ALL = 0.98;
+  private static final double SMALL_CHANGE_LOAD_MAX = 0.98;
 
   private final PlanningProblem task;
   private final GoalBounds bounds;
-  private final CandidateGenerator generator;
+  private final SearchSpace space;
 
-  GreedySearch(PlanningProblem task, CandidateGenerator generator) {
+  GreedySearch(PlanningProblem task, SearchSpace space) {
     this.task = task;
     this.bounds = GoalBounds.of(task.goals());
-    this.generator = generator;
+    this.space = space;
   }
 
   /**
@@ -70,12 +70,12 @@ final class GreedySearch {
     return best;
   }
 
-  /** How many partitions and routers serve the goals best; which parts can be split is given. */
+  /** Returns the best numbers of partitions and routers if the given parts can be split. */
   Optional<Sizing> size(SearchState structure, Predicate<String> splittable) {
     return Sizing.of(nodes(structure, splittable), bounds, structure.loads().totalMicros());
   }
 
-  /** How many partitions and routers serve the goals best. */
+  /** Returns the best numbers of partitions and routers. */
   Optional<Sizing> size(SearchState structure) {
     return size(structure, structure::isSplittable);
   }
@@ -91,8 +91,7 @@ final class GreedySearch {
   }
 
   /**
-   * Whether a part keeps the goals from being served better: it is among the busiest, and splitting
-   * all of these evenly would help.
+   * Whether a part is among the busiest, and splitting all of those evenly would improve the plan.
    */
   boolean wouldHelp(SearchState structure, String part) {
     Optional<Sizing> now = size(structure);
@@ -124,25 +123,25 @@ final class GreedySearch {
     if (!task.rewritesRules() || (sizing.meets() && bounds.hasThroughput() && isLeast(sizing))) {
       return Optional.empty();
     }
-    List<SearchState> moved = new ArrayList<>();
+    List<SearchState> smallGains = new ArrayList<>();
     for (Part part : worthChanging(current.of(), sizing)) {
-      List<SearchState> neighbours = orNone(() -> generator.neighbours(current.of(), part));
-      moved.addAll(neighbours);
-      Predicate<Score> enough = score -> score.improvesOn(current);
-      Optional<Score> best =
-          best(neighbours, enough)
-              .or(() -> best(orNone(() -> generator.normalised(current.of(), part)), enough))
-              .or(() -> {
-                List<SearchState> gated = orNone(() -> generator.gated(current.of(), part));
-                moved.addAll(gated);
-                return best(gated, enough);
-              });
-      if (best.isPresent()) {
-        return best;
+      for (Phase phase : Phase.ALL) {
+        List<SearchState> next =
+            task.dropped()
+                .attempt(() -> space.successors(current.of(), part, phase))
+                .orElse(List.of());
+        Optional<Score> best = best(next, score -> score.improvesOn(current));
+        if (best.isPresent()) {
+          return best;
+        }
+        if (phase.allowsSmallGains()) {
+          smallGains.addAll(next);
+        }
       }
     }
     return best(
-        moved, score -> !current.byPods() && score.micros() < LESS_AT_ALL * current.micros());
+        smallGains,
+        score -> !current.byPods() && score.micros() < SMALL_CHANGE_LOAD_MAX * current.micros());
   }
 
   /**
@@ -172,12 +171,8 @@ final class GreedySearch {
         .anyMatch(gate -> gate.isKeyed() && gate.from().equals(part.name()));
   }
 
-  private List<SearchState> orNone(Supplier<List<SearchState>> candidates) {
-    return task.dropped().attempt(candidates).orElse(List.of());
-  }
-
-  private Optional<Score> best(List<SearchState> neighbours, Predicate<Score> allowed) {
-    return neighbours.stream()
+  private Optional<Score> best(List<SearchState> states, Predicate<Score> allowed) {
+    return states.stream()
         .flatMap(structure -> score(structure).stream())
         .filter(allowed)
         .min(Comparator.naturalOrder());
@@ -191,7 +186,7 @@ final class GreedySearch {
     return sizing.allocation().pods() == least;
   }
 
-  /** The parts of which a node has that share of the busiest node's load, the busiest first. */
+  /** Returns the parts whose nodes have this share of the highest load, the busiest first. */
   private List<Part> busiest(SearchState structure, Sizing sizing, double share) {
     List<Part> parts = structure.parts();
     List<Integer> order = new ArrayList<>();
@@ -215,7 +210,7 @@ final class GreedySearch {
       steps.remove(i);
       score =
           task.dropped()
-              .attempt(() -> generator.follow(steps))
+              .attempt(() -> space.follow(steps))
               .flatMap(shorter -> shorter)
               .flatMap(this::score)
               .filter(shorter -> !best.isWorthMoreThan(shorter))

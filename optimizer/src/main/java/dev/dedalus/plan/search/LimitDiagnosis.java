@@ -9,6 +9,7 @@ import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.ShardBounds;
+import dev.dedalus.plan.candidates.Relays;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.ShardPartitioning;
 import dev.dedalus.rewrite.ShardingRewrite;
@@ -51,7 +52,7 @@ public final class LimitDiagnosis {
     this.structure =
         isSharded()
             ? Optional.empty()
-            : new CandidateGenerator(task, SearchLimits.STANDARD).unpartitioned(plan);
+            : new SearchSpace(task, SearchLimits.STANDARD).unpartitioned(plan);
     this.shardModel =
         isSharded() || ShardSearch.isAllowed(task)
             ? Optional.of(ShardCostModel.measure(task))
@@ -257,12 +258,8 @@ public final class LimitDiagnosis {
                 gain(size.micros(GoalBounds.of(within)))));
   }
 
-  /** The search never partitions a relay. */
   private static boolean isSplittable(SearchState state, String part) {
-    return state.isSplittable(part)
-        && state.replay().plainSteps().stream()
-            .noneMatch(step ->
-                step.rewrite().equals(CandidateGenerator.RELAY) && step.component().equals(part));
+    return state.isSplittable(part) && !Relays.isRelay(state.replay().plainSteps(), part);
   }
 
   private boolean isSharded() {

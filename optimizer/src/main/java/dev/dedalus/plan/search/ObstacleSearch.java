@@ -5,6 +5,8 @@ import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.candidates.KeyedGates;
+import dev.dedalus.plan.candidates.Partitionings;
 import dev.dedalus.rewrite.Evidence;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.Rewrite;
@@ -50,7 +52,7 @@ public final class ObstacleSearch {
 
   private static final int TESTED_RULES_MAX = 8_000;
   private static final List<String> PARTITIONINGS =
-      List.of("co-hash-partitioning", "watermark-partitioning");
+      List.of(Partitionings.BY_KEY, Partitionings.WITH_WATERMARKS);
 
   private final PlanningProblem task;
   private final Placement placement;
@@ -112,7 +114,7 @@ public final class ObstacleSearch {
             rules(place).stream().mapToDouble(rule -> shares.getOrDefault(rule.id(), 0.0)).sum();
     List<String> places =
         written.keySet().stream().sorted(Comparator.comparingDouble(share)).toList();
-    if (isPartitionable(places) || allows("any-partitioning", part)) {
+    if (isPartitionable(places) || allows(Partitionings.STATELESS, part)) {
       return Optional.empty();
     }
     List<Obstacle.Cause> causes = new ArrayList<>();
@@ -140,20 +142,15 @@ public final class ObstacleSearch {
         .noneMatch(this::isCounterOrClock)) {
       return Optional.empty();
     }
-    if (task.goals().disabled().contains(GatedSuffix.KEYED)) {
-      return Optional.of(GatedSuffix.KEYED + ", which might separate them, is disabled");
+    if (task.goals().disabled().contains(KeyedGates.REWRITE)) {
+      return Optional.of(KeyedGates.REWRITE + ", which might separate them, is disabled");
     }
-    UpstreamCandidates candidates = new UpstreamCandidates(placement, part, _ -> false);
-    return candidates
-        .containing(
-            removed.stream()
-                .flatMap(place -> rules(place).stream())
-                .map(CheckedRule::id)
-                .collect(Collectors.toSet()))
-        .map(candidates::named)
-        .map(rules ->
-            Step.moving(
-                GatedSuffix.KEYED, part.name(), rules, PartNames.invent(placement, part, rules)))
+    Set<String> ids =
+        removed.stream()
+            .flatMap(place -> rules(place).stream())
+            .map(CheckedRule::id)
+            .collect(Collectors.toSet());
+    return KeyedGates.moving(placement, part, ids)
         .map(step ->
             RewriteCatalogue.apply(placement, step, Integer.MAX_VALUE)
                     instanceof RewriteResult.Refused(Refusal refusal)
@@ -168,7 +165,7 @@ public final class ObstacleSearch {
         || (!edb.isConstant(name)
             && placement
                 .relation(part.component(), name)
-                .filter(relation -> relation.arity() > 0 && hasOneRow(relation))
+                .filter(relation -> relation.arity() > 0 && relation.hasOneRow())
                 .isPresent());
   }
 
@@ -216,10 +213,7 @@ public final class ObstacleSearch {
         return "the timer `" + name + "` has no key";
       }
       if (!edb.isConstant(name)
-          && placement
-              .relation(part.component(), name)
-              .filter(ObstacleSearch::hasOneRow)
-              .isPresent()) {
+          && placement.relation(part.component(), name).filter(Relation::hasOneRow).isPresent()) {
         return "all keys share the one row of `" + name + "`";
       }
     }
@@ -241,15 +235,6 @@ public final class ObstacleSearch {
     return names.isEmpty()
         ? head + " follows from constants alone"
         : "rows of " + String.join(" and ", names) + " meet across keys";
-  }
-
-  static boolean hasOneRow(Relation relation) {
-    return relation.arity() == 0
-        || relation
-            .table()
-            .flatMap(Relation.Table::register)
-            .filter(register -> register.key().isEmpty())
-            .isPresent();
   }
 
   private List<String> relations(String place) {

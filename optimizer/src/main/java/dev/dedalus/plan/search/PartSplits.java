@@ -3,7 +3,6 @@ package dev.dedalus.plan.search;
 import dev.dedalus.analysis.FunctionalDependencies;
 import dev.dedalus.analysis.KeyFlow;
 import dev.dedalus.analysis.KeyInference;
-import dev.dedalus.analysis.Watermarks;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Gate;
@@ -13,6 +12,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.Routes;
+import dev.dedalus.plan.candidates.Partitionings;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.Relation;
@@ -34,11 +34,6 @@ final class PartSplits {
   /** The condition of a refusal to partition by client. */
   static final String UNKNOWN_CLIENTS = "clients";
 
-  private static final String BY_KEY = "co-hash-partitioning";
-  private static final String WATERMARKS = "watermark-partitioning";
-  private static final String BEHIND_GATE = "partial-partitioning";
-  private static final String ANY = "any-partitioning";
-  private static final List<String> PARTITIONINGS = List.of(BY_KEY, WATERMARKS, BEHIND_GATE, ANY);
   private static final int PROBED_PARTITIONS = 2;
   private static final int OTHER_KEYS_MAX = 16;
   private static final int ALIGNED_ROUTES_MAX = 8;
@@ -65,14 +60,14 @@ final class PartSplits {
     }
   }
 
-  /** An admissible step and what it makes of its part. */
+  /** An admissible step, and the distribution that it gives its part. */
   private record Way(Step step, Distribution distribution) {}
 
   /**
-   * Prepares to look.
+   * Prepares the search for one placement.
    *
    * @param allowed whether a part, by name, may be partitioned by a rewrite
-   * @param refused takes what is not admissible
+   * @param refused receives the refusals
    */
   PartSplits(
       PlanningProblem task,
@@ -92,8 +87,8 @@ final class PartSplits {
   }
 
   /**
-   * What a request costs each part. On the way it finds out by which key each part can be
-   * partitioned, and whether what arrives has different ones.
+   * Simulates the placement, and returns the loads. It also finds a key for each part, and drops
+   * the keys for which most arrivals have the same value.
    */
   Loads measure() {
     Placement placement = replay.placement();
@@ -113,7 +108,7 @@ final class PartSplits {
                 other -> ways.put(part, other),
                 () -> {
                   ways.remove(part);
-                  refused.accept(dull(part));
+                  refused.accept(hotKey(part));
                 });
       }
     }
@@ -239,9 +234,9 @@ final class PartSplits {
         steps, locality, Sizing.of(nodes, GoalBounds.of(task.goals()), loads.totalMicros()));
   }
 
-  private static Refusal dull(String part) {
+  private static Refusal hotKey(String part) {
     return new Refusal(
-        BY_KEY,
+        Partitionings.BY_KEY,
         part,
         List.of(),
         "key",
@@ -252,7 +247,7 @@ final class PartSplits {
   }
 
   private Optional<Way> first(Part part, Consumer<Refusal> refusals) {
-    for (String rewrite : PARTITIONINGS) {
+    for (String rewrite : Partitionings.ALL) {
       if (isCandidate(part, rewrite)) {
         List<Refusal> reasons = new ArrayList<>();
         Optional<Way> way = way(part, rewrite, new TreeMap<>(), reasons::add);
@@ -271,32 +266,23 @@ final class PartSplits {
 
   /** Replaces a key with few values, such as the sender, if only a watermark has forced it. */
   private Way withLocalWatermarks(Part part, Way way) {
-    return !isCandidate(part, WATERMARKS) || spread.isEven(part.name(), way.distribution())
+    return !isCandidate(part, Partitionings.WITH_WATERMARKS)
+            || spread.isEven(part.name(), way.distribution())
         ? way
-        : others(part, WATERMARKS)
+        : others(part, Partitionings.WITH_WATERMARKS)
             .filter(other -> spread.isEven(part.name(), other.distribution()))
             .findFirst()
             .orElse(way);
   }
 
   private boolean isCandidate(Part part, String rewrite) {
-    Optional<Gate> keyed = replay.placement().gateAt(part.name()).filter(Gate::isKeyed);
-    if (keyed.isPresent() && (keyed.get().from().equals(part.name()) || rewrite.equals(ANY))) {
-      return false;
-    }
-    boolean gated = replay.placement().acknowledgedGateTo(part.name()).isPresent();
     return allowed.test(part.name(), rewrite)
-        && gated == rewrite.equals(BEHIND_GATE)
-        && !(rewrite.equals(WATERMARKS)
-            && Watermarks.readByForget(replay.placement(), part).exclusive().isEmpty());
+        && Partitionings.isCandidate(replay.placement(), part, rewrite);
   }
 
   private Stream<Way> others(Part part, String rewrite) {
     Placement placement = replay.placement();
-    Part keyed =
-        rewrite.equals(WATERMARKS)
-            ? Watermarks.readByForget(placement, part).eligible().remainder()
-            : part;
+    Part keyed = Partitionings.keyedRules(placement, part, rewrite);
     return KeyInference.others(placement, keyed, () -> FunctionalDependencies.of(placement))
         .stream()
         .limit(OTHER_KEYS_MAX)

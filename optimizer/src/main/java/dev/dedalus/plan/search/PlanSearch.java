@@ -13,35 +13,35 @@ import java.util.Optional;
 /** From goals to a plan, or to what keeps it from meeting them. */
 final class PlanSearch {
   private final PlanningProblem task;
-  private final CandidateGenerator generator;
+  private final SearchSpace space;
   private final GreedySearch search;
   private final UnmetGoalDiagnosis shortfall;
 
   PlanSearch(PlanningProblem task, SearchLimits limits) {
     this.task = task;
-    this.generator = new CandidateGenerator(task, limits);
-    this.search = new GreedySearch(task, generator);
-    this.shortfall = new UnmetGoalDiagnosis(task, generator);
+    this.space = new SearchSpace(task, limits);
+    this.search = new GreedySearch(task, space);
+    this.shortfall = new UnmetGoalDiagnosis(task, space);
   }
 
-  CandidateGenerator explorer() {
-    return generator;
+  SearchSpace space() {
+    return space;
   }
 
   /** Searches; the goals have a throughput, pods or cores. */
   PlanResult run() {
-    SearchState written = generator.start();
+    SearchState written = space.start();
     if (search.size(written).isEmpty()) {
       return UnmetGoalDiagnosis.pods(base(written));
     }
     if (task.goals().entry() == Goals.Entry.ROUTERS) {
       return search(written, 0);
     }
-    return switch (generator.relayed(written)) {
+    return switch (space.relayed(written)) {
       case Replay.Stopped(int ignored, Refusal refusal) ->
           shortfall.relay(refusal.message(), base(written));
       case Replay.Followed(Replay replay) -> {
-        SearchState relayed = generator.structure(replay);
+        SearchState relayed = space.state(replay);
         boolean tooFar = relayed.hops() > task.goals().maxAddedHops().orElse(Integer.MAX_VALUE);
         yield tooFar
             ? shortfall.hops(relayed.hops(), base(written))
@@ -71,7 +71,7 @@ final class PlanSearch {
       }
     }
     List<Refusal> refusals =
-        generator.refusals().listed(structure, part -> search.wouldHelp(structure, part));
+        space.refusals().listed(structure, part -> search.wouldHelp(structure, part));
     return task.plan(replay, refusals, sizing.routers(), structure.loads());
   }
 

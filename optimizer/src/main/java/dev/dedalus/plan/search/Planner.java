@@ -204,9 +204,9 @@ public final class Planner {
     PlanningProblem task =
         new PlanningProblem(
             plan.program(), plan.workload(), plan.goals(), profile, CancellationToken.NONE);
-    CandidateGenerator generator = new CandidateGenerator(task, SearchLimits.STANDARD);
-    SearchState structure = generator.unpartitioned(plan).orElseThrow();
-    return new GreedySearch(task, generator)
+    SearchSpace space = new SearchSpace(task, SearchLimits.STANDARD);
+    SearchState structure = space.unpartitioned(plan).orElseThrow();
+    return new GreedySearch(task, space)
         .size(
             structure,
             part ->

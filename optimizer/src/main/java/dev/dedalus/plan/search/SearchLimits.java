@@ -1,12 +1,11 @@
 package dev.dedalus.plan.search;
 
 /**
- * What a search may spend. Counted, not timed: the same program gets the same plan on every
- * machine.
+ * The limits of a search. They are counts, not times, so that every machine finds the same plan.
  *
- * @param tries decouplings whose precondition is looked at
- * @param measured placements that are run in simulation, the program as written included
- * @param sets of rules that are proposed for each part
+ * @param tries the steps whose precondition is checked
+ * @param measured the placements that are simulated, including the unoptimized program
+ * @param sets the sets of rules that a family enumerates for each part
  */
 record SearchLimits(int tries, int measured, int sets) {
   static final SearchLimits STANDARD = new SearchLimits(4000, 120, 150);

@@ -17,13 +17,13 @@ import java.util.OptionalInt;
 /** Explains why the goals cannot be met and what to change. */
 final class UnmetGoalDiagnosis {
   private final PlanningProblem task;
-  private final CandidateGenerator generator;
+  private final SearchSpace space;
   private final GreedySearch search;
   private final GoalBounds bounds;
 
-  UnmetGoalDiagnosis(PlanningProblem task, CandidateGenerator generator) {
+  UnmetGoalDiagnosis(PlanningProblem task, SearchSpace space) {
     this.task = task;
-    this.generator = generator;
+    this.space = space;
     this.search = withoutBudget(task.goals().routersMax());
     this.bounds = GoalBounds.of(task.goals());
   }
@@ -44,7 +44,7 @@ final class UnmetGoalDiagnosis {
     return new GreedySearch(
         new PlanningProblem(
             task.program(), task.workload(), goals, task.profile(), task.cancellation()),
-        generator);
+        space);
   }
 
   /** Reports that the unoptimized program already exceeds the pod budget. */

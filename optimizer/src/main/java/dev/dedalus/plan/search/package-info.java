@@ -2,8 +2,8 @@
  * The search for a plan that meets the goals.
  *
  * <p>Start at {@link Planner}, which always returns the same plan for the same arguments. The
- * search greedily applies rewrites ({@code rewrite}) to the busiest part, and compares the
- * resulting placements with the cost model ({@code cost}).
+ * search greedily changes the busiest part ({@code plan.candidates}), and compares the resulting
+ * placements with the cost model ({@code cost}).
  */
 @NullMarked
 package dev.dedalus.plan.search;

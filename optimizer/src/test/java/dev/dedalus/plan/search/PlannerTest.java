@@ -319,8 +319,8 @@ class PlannerTest {
         new PlanningProblem(voting, commands, Aims.relay(27), CancellationToken.NONE);
     PlanSearch search = new PlanSearch(task, new SearchLimits(6, 4, 3));
     assertInstanceOf(PlanResult.Planned.class, search.run());
-    assertTrue(search.explorer().tries() <= 6, "tries: " + search.explorer().tries());
-    assertTrue(search.explorer().measured() <= 4, "measured: " + search.explorer().measured());
+    assertTrue(search.space().tries() <= 6, "tries: " + search.space().tries());
+    assertTrue(search.space().measured() <= 4, "measured: " + search.space().measured());
   }
 
   @Test

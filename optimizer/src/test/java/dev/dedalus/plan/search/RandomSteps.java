@@ -3,6 +3,8 @@ package dev.dedalus.plan.search;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RuleOrder;
+import dev.dedalus.plan.candidates.MoveCandidates;
+import dev.dedalus.plan.candidates.PartNames;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.syntax.Rule;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
-package dev.dedalus.plan.search;
+package dev.dedalus.plan.candidates;
 
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.Step;
-import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.Relation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -15,8 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -31,40 +29,37 @@ final class UpstreamSearch {
   /** The share of the part's work with which the upstream node would leave too little gain. */
   private static final double UPSTREAM_SHARE_MAX = 0.8;
 
-  private final Placement placement;
+  private final SearchContext search;
+  private final Replay from;
   private final Part part;
+  private final String rewrite;
   private final UpstreamCandidates candidates;
-  private final Function<Step, Optional<Replay>> apply;
-  private final Predicate<Replay> isPartitionable;
   private final Set<Step> tried = new HashSet<>();
 
-  /**
-   * Prepares the search for one part.
-   *
-   * @param fixed selects the rules that must not move
-   * @param apply applies a step to the placement; empty if the step is refused
-   * @param isPartitionable whether the part can be partitioned after a step
-   */
-  UpstreamSearch(
-      Placement placement,
-      Part part,
-      Predicate<CheckedRule> fixed,
-      Function<Step, Optional<Replay>> apply,
-      Predicate<Replay> isPartitionable) {
-    this.placement = placement;
+  private UpstreamSearch(SearchContext search, Replay from, Part part, String rewrite) {
+    this.search = search;
+    this.from = from;
     this.part = part;
-    this.candidates = new UpstreamCandidates(placement, part, fixed);
-    this.apply = apply;
-    this.isPartitionable = isPartitionable;
+    this.rewrite = rewrite;
+    this.candidates = new UpstreamCandidates(from.placement(), part, search::isFixed);
   }
 
   /**
-   * Returns the results of the successful steps.
+   * Returns the results of the steps after which the part can be partitioned.
    *
    * @param rewrite the keyed or the asymmetric decoupling
-   * @param shares the fraction of the part's work that each rule causes
    */
-  List<Replay> run(String rewrite, Map<String, Double> shares) {
+  static List<Replay> run(SearchContext search, Replay from, Part part, String rewrite) {
+    Placement placement = from.placement();
+    return search.mayTry(rewrite)
+            && placement.gateAt(part.name()).isEmpty()
+            && Relation.SIGNALS.stream().noneMatch(name -> placement.readsSignal(part, name))
+        ? new UpstreamSearch(search, from, part, rewrite).run()
+        : List.of();
+  }
+
+  private List<Replay> run() {
+    Map<String, Double> shares = search.shares(from, part);
     ToDoubleFunction<Set<String>> share =
         ids -> ids.stream().sorted().mapToDouble(id -> shares.getOrDefault(id, 0.0)).sum();
     List<Set<String>> sets =
@@ -77,16 +72,20 @@ final class UpstreamSearch {
     List<Set<String>> successful = new ArrayList<>();
     for (Set<String> set : sets) {
       if (successful.stream().noneMatch(set::containsAll)) {
-        Optional<Replay> gated = moving(rewrite, set, Set.of());
-        if (gated.filter(isPartitionable).isPresent()) {
+        Optional<Replay> gated = moving(set, Set.of());
+        if (gated.filter(this::isPartitionable).isPresent()) {
           found.add(gated.get());
           successful.add(set);
-        } else if (rewrite.equals(GatedSuffix.KEYED)) {
+        } else if (rewrite.equals(KeyedGates.REWRITE)) {
           gated.ifPresent(next -> found.addAll(broadcasting(set, next.placement())));
         }
       }
     }
     return found;
+  }
+
+  private boolean isPartitionable(Replay gated) {
+    return search.isPartitionable(gated, part.name());
   }
 
   /** Tries to broadcast each event of a gate in turn, because the event may lack the key. */
@@ -96,24 +95,24 @@ final class UpstreamSearch {
     return gate.channels().stream()
         .filter(channel -> !gate.broadcast().contains(channel))
         .limit(BROADCAST_VARIANTS_MAX)
-        .flatMap(channel ->
-            moving(GatedSuffix.KEYED, set, Set.of(channel.substring(prefix.length()))).stream())
-        .filter(isPartitionable)
+        .flatMap(channel -> moving(set, Set.of(channel.substring(prefix.length()))).stream())
+        .filter(this::isPartitionable)
         .toList();
   }
 
   /** Moves a set of rules, and then also the rules that only broadcast rows would trigger. */
-  private Optional<Replay> moving(String rewrite, Set<String> set, Set<String> broadcast) {
+  private Optional<Replay> moving(Set<String> set, Set<String> broadcast) {
     List<String> rules = candidates.named(set);
     SortedMap<String, List<String>> keys = new TreeMap<>();
     broadcast.forEach(relation -> keys.put(relation, List.of()));
-    Step step =
-        Step.moving(rewrite, part.name(), rules, PartNames.invent(placement, part, rules))
-            .withKeys(keys);
-    Optional<Replay> gated = tried.add(step) ? apply.apply(step) : Optional.empty();
+    Step step = PartNames.moving(rewrite, from.placement(), part, rules).withKeys(keys);
+    if (!tried.add(step)) {
+      return Optional.empty();
+    }
+    Optional<Replay> gated = keys.isEmpty() ? search.attempt(from, step) : search.probe(from, step);
     return gated
         .flatMap(next -> candidates.withPinned(set, next.placement()))
-        .map(more -> moving(rewrite, more, broadcast))
+        .map(more -> moving(more, broadcast))
         .orElse(gated);
   }
 }

@@ -1,4 +1,4 @@
-package dev.dedalus.plan.search;
+package dev.dedalus.plan.candidates;
 
 import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.placement.Part;
@@ -57,7 +57,7 @@ final class UpstreamCandidates {
     BitSet numbering = new BitSet();
     for (String relation : graph.relations()) {
       seeds.add(graph.deriving(relation));
-      if (relation(GeneratedNames.shown(relation)).filter(ObstacleSearch::hasOneRow).isPresent()) {
+      if (relation(GeneratedNames.shown(relation)).filter(Relation::hasOneRow).isPresent()) {
         keyless.or(graph.deriving(relation));
         numbering.or(graph.deriving(relation));
         numbering.or(graph.reading(relation));

@@ -1,4 +1,4 @@
-package dev.dedalus.plan.search;
+package dev.dedalus.plan.candidates;
 
 import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.semantics.CheckedRule;
@@ -11,11 +11,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rules of a part derive what which others read. Rules are numbers; constant relations and
- * what is sent do not count, the latter passes through the network.
+ * The dependency graph of a part's rules, which are identified by their indexes. Constant relations
+ * add no edges, and neither do messages, because they pass through the network.
  */
 final class RuleGraph {
   private final List<CheckedRule> rules;
@@ -26,7 +27,7 @@ final class RuleGraph {
   private final List<BitSet> previous = new ArrayList<>();
   private final List<BitSet> inseparable = new ArrayList<>();
 
-  /** The graph of rules, none of which derives what never changes. */
+  /** Builds the graph of rules that derive no constant relation. */
   RuleGraph(List<CheckedRule> rules, EdbRelations edb) {
     this.rules = List.copyOf(rules);
     for (int i = 0; i < rules.size(); i++) {
@@ -69,19 +70,19 @@ final class RuleGraph {
     return rules.get(rule).rule().kind() == Rule.Kind.SEND;
   }
 
-  /** Relations that change, in the order in which rules read or derive them. */
+  /** Returns the changing relations, in the order in which rules read or derive them. */
   List<String> relations() {
     List<String> relations = new ArrayList<>(reading.sequencedKeySet());
     deriving.keySet().stream().filter(name -> !reading.containsKey(name)).forEach(relations::add);
     return relations;
   }
 
-  /** Rules with a literal of a relation. */
+  /** Returns the rules that read a relation. */
   BitSet reading(String relation) {
     return copy(reading.get(relation));
   }
 
-  /** Rules that derive a relation, without those that send it. */
+  /** Returns the rules that derive a relation, without those that send it. */
   BitSet deriving(String relation) {
     return copy(deriving.get(relation));
   }
@@ -94,18 +95,19 @@ final class RuleGraph {
     return copy;
   }
 
-  /** These rules and all that come after them. */
+  /** Returns these rules and all that depend on them. */
   BitSet downstream(BitSet from) {
     return closed(from, next::get);
   }
 
-  /** These rules and all that come before them. */
+  /** Returns these rules and all on which they depend. */
   BitSet upstream(BitSet from) {
     return closed(from, previous::get);
   }
 
   /**
-   * The rules that hang together: by what one derives, or by what both read unless it is shareable.
+   * Returns the connected components. Two rules are also connected if both read a relation that is
+   * not shareable.
    */
   List<BitSet> pieces(List<String> shareable) {
     List<BitSet> pieces = new ArrayList<>();
@@ -135,7 +137,7 @@ final class RuleGraph {
         });
   }
 
-  /** A rule and those whose heads only members of the set read. */
+  /** Returns a rule and the rules whose results nothing else uses. */
   BitSet withPrivateChain(int rule) {
     BitSet chain = new BitSet();
     chain.set(rule);
@@ -156,8 +158,8 @@ final class RuleGraph {
   }
 
   /**
-   * The rules that take part in what comes of one relation, and read nothing else that changes;
-   * other rules may read what they derive, but derive nothing of it.
+   * Returns the rules whose only changing input is the given relation, directly or through each
+   * other. Other rules may read their relations, but must not derive them.
    */
   BitSet fedBy(String relation) {
     BitSet fed = downstream(reading(relation));
@@ -184,12 +186,12 @@ final class RuleGraph {
     return needed.stream().allMatch(this::forgets);
   }
 
-  /** Whether a rule only says which rows may go; it goes with them. */
+  /** Whether this is a {@code forget} rule, which moves with its table. */
   private boolean forgets(int rule) {
     return rules.get(rule).rule().kind() == Rule.Kind.FORGET;
   }
 
-  /** The rules with all that derive the same relations and all that were generated with them. */
+  /** Adds the rules that derive the same relations, or that the same step generated. */
   BitSet whole(BitSet set) {
     return closed(set, inseparable::get);
   }
@@ -207,22 +209,17 @@ final class RuleGraph {
     return together;
   }
 
-  private static BitSet closed(BitSet from, Neighbours neighbours) {
+  private static BitSet closed(BitSet from, IntFunction<BitSet> neighbors) {
     BitSet reached = copy(from);
     BitSet open = copy(from);
     while (!open.isEmpty()) {
       int member = open.nextSetBit(0);
       open.clear(member);
-      BitSet more = copy(neighbours.of(member));
+      BitSet more = copy(neighbors.apply(member));
       more.andNot(reached);
       reached.or(more);
       open.or(more);
     }
     return reached;
-  }
-
-  /** The rules next to one. */
-  private interface Neighbours {
-    BitSet of(int rule);
   }
 }

@@ -1,4 +1,4 @@
-package dev.dedalus.plan.search;
+package dev.dedalus.plan.candidates;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package dev.dedalus.plan.search;
+package dev.dedalus.plan.candidates;
 
 import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.analysis.SharedInputs;

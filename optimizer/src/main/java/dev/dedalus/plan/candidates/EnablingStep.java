@@ -1,4 +1,4 @@
-package dev.dedalus.plan.search;
+package dev.dedalus.plan.candidates;
 
 import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.placement.Part;
@@ -32,23 +32,8 @@ record EnablingStep(Step step, List<List<String>> moves) {
     moves = List.copyOf(moves);
   }
 
-  /**
-   * Factoring steps for rules that broadcast a join. Once the join is separate, the sending can
-   * move to another part.
-   */
-  static List<EnablingStep> broadcasts(Placement placement, Part part) {
-    EdbRelations edb = EdbRelations.of(placement, part);
-    return part.rules().stream()
-        .filter(rule -> rule.rule().kind() == Rule.Kind.SEND && !rule.implied())
-        .filter(rule -> edb.changing(rule).size() > 1)
-        .map(rule ->
-            new EnablingStep(
-                Step.changing("factoring", part.name(), rule.id()), List.of(List.of(rule.id()))))
-        .toList();
-  }
-
-  /** The other enabling steps that may help a part. */
-  static List<EnablingStep> others(Placement placement, Part part) {
+  /** Returns the enabling steps that may help a part. */
+  static List<EnablingStep> of(Placement placement, Part part) {
     List<EnablingStep> found = new ArrayList<>();
     found.addAll(shared(part));
     found.addAll(named(placement, part));

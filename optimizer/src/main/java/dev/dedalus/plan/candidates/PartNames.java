@@ -1,7 +1,8 @@
-package dev.dedalus.plan.search;
+package dev.dedalus.plan.candidates;
 
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.syntax.Rule;
@@ -9,13 +10,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Names of new parts: the component's, and the first relation that the moved rules send or derive.
- */
+/** Names a new part after its component, and the first relation that its rules send or derive. */
 public final class PartNames {
   private PartNames() {}
 
-  /** A name that no part, component and included file has. */
+  /** Returns a step that moves rules into a new part. */
+  static Step moving(String rewrite, Placement placement, Part part, List<String> rules) {
+    return Step.moving(rewrite, part.name(), rules, invent(placement, part, rules));
+  }
+
+  /** Returns a name that no part, component or included file has. */
   public static String invent(Placement placement, Part part, List<String> rules) {
     Set<String> ids = Set.copyOf(rules);
     List<CheckedRule> moved =
@@ -31,7 +35,7 @@ public final class PartNames {
     Set<String> taken = new HashSet<>();
     placement.parts().forEach(other -> taken.add(other.name()));
     placement.program().components().stream().map(Component::name).forEach(taken::add);
-    // A channel between parts bears the name of one already.
+    // The name of a channel between parts already starts with the name of a part.
     String own =
         placement.generated().containsKey(relation) ? relation.replaceFirst(".*::", "") : relation;
     String name = part.component() + "_" + own.replaceAll("[^A-Za-z0-9_]+", "_");
