@@ -12,7 +12,7 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Request;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class ManifestWorkload {
               "single HTTP calls have no sessions of their own",
               "remove spec.workload.clients"));
     }
-    problems.addAll(ManifestSecurity.check(manifest, RouterProtocol.permissions(program)));
+    problems.addAll(ManifestSecurity.check(manifest, ServiceContract.permissions(program)));
     List<String> components = program.components().stream().map(Component::name).toList();
     for (String name : manifest.protocol().spec().components().keySet()) {
       if (!components.contains(name)) {

@@ -18,6 +18,7 @@ enum ProductModule {
       "stored",
       "library",
       "semantics",
+      "semantics.contract",
       "semantics.lint semantics.notation semantics.replicated semantics.work",
       "certificate.sharding semantics.check placement convert evaluate.ir",
       "evaluate analysis certificate.gates certificate.roles certificate.watermark courier",

@@ -64,6 +64,25 @@ class TidyTest {
   }
 
   @Test
+  void onlyTheirOwnersNameTheRelationsOfRaft() {
+    // The certificate checker shares no code with what it checks.
+    Pattern owners = Pattern.compile("/RaftSchema\\.|/semantics/contract/|/certificate/");
+    assertNone(
+        "\"raft::",
+        file -> isProduct(file) && !owners.matcher(file.toString()).find(),
+        "add the relation to RaftSchema, or use the ServiceContract");
+  }
+
+  @Test
+  void theSearchNamesNoRewrite() {
+    assertNone(
+        "\"([a-z-]+-(decoupling|partitioning)|relay|factoring|naming|sharing|projection"
+            + "|splitting|inlining)\"",
+        file -> isProduct(file) && file.toString().contains("/plan/search/"),
+        "propose its steps in a RewriteFamily");
+  }
+
+  @Test
   void nobodySleeps() {
     assertNone(
         "Thread\\.sleep|TimeUnit\\.\\w+\\.sleep",

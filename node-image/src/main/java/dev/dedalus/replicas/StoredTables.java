@@ -13,7 +13,7 @@ import dev.dedalus.query.QueryTable;
 import dev.dedalus.query.TableSource;
 import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.transfer.StoredState;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -82,7 +82,7 @@ public final class StoredTables implements TableSource {
             Math::max);
       } else if (log.transfers().contains(table) && !table.equals(EXPIRING)) {
         inTransfer.add(new Replica(log, rows.shard(), node));
-      } else if (table.equals(TIME) && RouterProtocol.isService(placement.program())) {
+      } else if (table.equals(TIME) && ServiceContract.isService(placement.program())) {
         nowMillis[rows.shard()] =
             Math.max(nowMillis[rows.shard()], ((Value.IntValue) rows.row().get(0)).value());
       }

@@ -2,7 +2,6 @@ package dev.dedalus.router;
 
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
-import dev.dedalus.courier.Topics;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.WireInput;
@@ -20,8 +19,8 @@ import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.Request;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.transport.RowBytes;
@@ -37,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * A router without a peer network, for unsharded nodes that run on its own thread. Methods that
@@ -152,7 +150,7 @@ public final class DirectRouter implements AutoCloseable {
 
   /** Whether this router can also serve another version of its service. */
   public boolean fits(CheckedProgram other) {
-    return RouterProtocol.isService(other) && interfaceOf(other).equals(interfaceOf(program));
+    return ServiceContract.isService(other) && interfaceOf(other).equals(interfaceOf(program));
   }
 
   private static List<Object> interfaceOf(CheckedProgram program) {
@@ -161,17 +159,7 @@ public final class DirectRouter implements AutoCloseable {
         component,
         program.requests(),
         program.globals(),
-        program.requests().stream()
-            .map(Request::relation)
-            .map(new Topics(program)::isRead)
-            .toList(),
-        Stream.of(
-                RouterProtocol.TOPIC,
-                RouterProtocol.SENDER,
-                RouterProtocol.HANDLER,
-                RouterProtocol.STAGE)
-            .map(name -> RouterProtocol.facts(program, name))
-            .toList(),
+        ServiceContract.of(program),
         program.source().declarations().stream()
             .filter(one ->
                 one instanceof Declaration.Request

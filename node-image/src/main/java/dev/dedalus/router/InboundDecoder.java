@@ -6,7 +6,7 @@ import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ProgramRejection;
 import dev.dedalus.router.request.ReplyType;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Row;

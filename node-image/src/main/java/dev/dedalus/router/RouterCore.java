@@ -25,7 +25,7 @@ import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.SuccessorLinks;
 import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.router.service.ServiceSink;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.transport.deployment.DeploymentId;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;

@@ -3,7 +3,6 @@ package dev.dedalus.router;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.Courier;
-import dev.dedalus.courier.Handlers;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.SingleWriterCounter;
@@ -14,6 +13,7 @@ import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.RequestCounters;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.service.ServiceSink;
+import dev.dedalus.semantics.contract.Handler;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -80,7 +80,7 @@ final class RouterMetrics {
     }
     Courier courier = service.courier().get();
     Metric.MESSAGES_DELIVERED.count(registry, service.delivered);
-    for (Handlers.Handler handler : courier.handlers().all()) {
+    for (Handler handler : courier.contract().handlers().values()) {
       String[] label = {"channel", handler.name()};
       Metric.MESSAGES_PARKED.gauge(registry, () -> courier.parked(handler), label);
       Metric.MESSAGES_STALLED.gauge(registry, () -> courier.isStalled(handler) ? 1 : 0, label);

@@ -20,7 +20,7 @@ import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.router.service.WaitNotices;
 import dev.dedalus.router.succession.PredecessorConnection;
 import dev.dedalus.router.succession.Successors;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.LinkProbe;
 import dev.dedalus.transport.NetworkSettings;
@@ -156,7 +156,7 @@ final class RouterProcess
     if (!settings.listensLater() || settings.clientPort() == 0) {
       clients.listenNow();
     }
-    settings.security().start(RouterProtocol.permissions(settings.placement().program()));
+    settings.security().start(ServiceContract.permissions(settings.placement().program()));
     this.health = startHealthServer(peerTls, registry);
     startClock(startNanos);
   }

@@ -7,10 +7,10 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.TableRoles;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.transfer.Backup;
-import dev.dedalus.value.Value;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -84,9 +84,8 @@ public record RaftService(Plan plan, ReplicatedLog log) {
 
   /** Whether there are several shards, and a channel on which they can send to each other. */
   public boolean exchangesMessages() {
-    Value isTimer = Value.of(true);
     return plan.placement().shards() > 1
-        && RouterProtocol.facts(plan.program(), RouterProtocol.HANDLER).stream()
-            .anyMatch(handler -> !handler.get(2).equals(isTimer));
+        && !ServiceContract.of(plan.program()).handlers().values().stream()
+            .allMatch(Handler::isTimer);
   }
 }

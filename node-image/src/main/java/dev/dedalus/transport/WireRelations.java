@@ -10,7 +10,7 @@ import dev.dedalus.placement.ShardRange;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Relation.Kind;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBuf;
@@ -61,7 +61,7 @@ public final class WireRelations {
    */
   public WireRelations(Placement placement, ShardRange received) {
     this.received = received;
-    this.routerChannels = RouterProtocol.channels(placement.program());
+    this.routerChannels = ServiceContract.of(placement.program()).channels();
     this.relationBits = placement.shards() > 1 ? SHARD_SHIFT : Short.SIZE;
     TreeMap<String, Relation> all = new TreeMap<>(placement.program().globals());
     all.putAll(placement.generated());

@@ -11,7 +11,8 @@ import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -70,7 +71,7 @@ class BackgroundWorkTest {
     long work;
     final Courier courier =
         new Courier(
-            PLACEMENT.program(),
+            ServiceContract.of(PLACEMENT.program()),
             1,
             Courier.Rank.ONLY,
             (_, _, channel, columns) ->
@@ -91,7 +92,7 @@ class BackgroundWorkTest {
         if (!(sent.location() instanceof Value.ClientValue)) {
           arrivals.add(new Fact(sent.relation(), sent.row()));
         } else if (RouterProtocol.isReply(sent.relation())) {
-          courier.received(0, sent.relation(), sent.row());
+          courier.received(0, RouterProtocol.read(courier.contract(), sent.relation(), sent.row()));
         }
       }
       work += node.budget().work.work();
@@ -119,7 +120,7 @@ class BackgroundWorkTest {
     }
 
     long parked() {
-      return courier.handlers().all().stream().mapToLong(courier::parked).sum();
+      return courier.contract().handlers().values().stream().mapToLong(courier::parked).sum();
     }
   }
 
@@ -145,7 +146,7 @@ class BackgroundWorkTest {
           .purges()
           .orElseThrow()
           .start(
-              service.courier.handlers().all().stream()
+              service.courier.contract().handlers().values().stream()
                   .filter(one -> !one.isTimer())
                   .findFirst()
                   .orElseThrow(),

@@ -10,7 +10,9 @@ import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToRouter;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -89,11 +91,11 @@ class SendGuardTest {
   @Test
   void aRefusedTimerStaysDue() {
     reply(request("schedule", 1, 1, 7, 2), "done");
-    settle(request(RouterProtocol.POLL_STATUS, true, 8));
+    settle(request(RouterProtocol.name(ToServer.PollStatus.class), true, 8));
     assertEquals(List.of(), executed());
 
     messagesMax = 2;
-    settle(request(RouterProtocol.POLL_STATUS, true, 8));
+    settle(request(RouterProtocol.name(ToServer.PollStatus.class), true, 8));
     assertEquals(List.of(2L), executed());
   }
 
@@ -119,18 +121,23 @@ class SendGuardTest {
 
   /** Collects the pending messages, as a courier would. */
   private Fact delivery() {
-    Row mail = reply(request(RouterProtocol.COLLECT, 0, 0, 8, 0), RouterProtocol.MAIL);
+    Row mail =
+        reply(
+            request(RouterProtocol.name(ToServer.CollectMail.class), 0, 0, 8, 0),
+            RouterProtocol.name(ToRouter.Mail.class));
     List<Value> letters =
         ((Value.SetValue) mail.get(1))
             .elements().stream()
                 .<Value>map(letter ->
                     new Value.TupleValue(((Value.TupleValue) letter).elements().subList(0, 4)))
                 .toList();
-    return request(RouterProtocol.DELIVER, 1, new Value.SetValue(letters));
+    return request(RouterProtocol.name(ToServer.Deliver.class), 1, new Value.SetValue(letters));
   }
 
   private boolean isExecuted(Fact delivery) {
-    return reply(delivery, RouterProtocol.RECEIPT).get(1).equals(Value.of(true));
+    return reply(delivery, RouterProtocol.name(ToRouter.Receipt.class))
+        .get(1)
+        .equals(Value.of(true));
   }
 
   private List<Long> executed() {

@@ -11,7 +11,7 @@ import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepLimits;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;

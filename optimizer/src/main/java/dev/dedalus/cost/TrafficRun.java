@@ -15,7 +15,8 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
@@ -107,11 +108,11 @@ final class TrafficRun {
                 .withMaxEvents(EVENTS_PER_WAVE),
             budget);
     this.courier =
-        Optional.of(program)
-            .filter(Courier::isNeededBy)
-            .map(_ ->
+        Optional.of(ServiceContract.of(program))
+            .filter(ServiceContract::needsCourier)
+            .map(contract ->
                 new Courier(
-                    program,
+                    contract,
                     1,
                     Courier.Rank.ONLY,
                     ShardedNetwork.links(program, _ -> network),
@@ -259,7 +260,10 @@ final class TrafficRun {
     for (; repliesSeen < replies.size(); repliesSeen++) {
       Message reply = replies.get(repliesSeen);
       if (courier.isPresent() && RouterProtocol.isReply(reply.relation())) {
-        courier.get().received(0, reply.relation(), reply.row());
+        courier
+            .get()
+            .received(
+                0, RouterProtocol.read(courier.get().contract(), reply.relation(), reply.row()));
       } else {
         answered.add(List.of(reply.location(), id(reply)));
       }

@@ -1,5 +1,6 @@
 package dev.dedalus.courier;
 
+import dev.dedalus.semantics.contract.ToRouter.Receipt;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.dedalus.courier;
 
+import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.contract.ToRouter.Fronts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,7 @@ import java.util.Map;
 record Backlog(
     long spaceBytes, long outboxBytes, long parkedBytes, int latestStage, boolean isPurging) {
 
-  static Backlog of(List<ShardLink> links, NodeSpace space, Handlers handlers) {
+  static Backlog of(List<ShardLink> links, NodeSpace space, ServiceContract contract) {
     Map<Integer, Long> spaces = new HashMap<>();
     long outboxes = 0;
     long parked = 0;
@@ -39,8 +41,8 @@ record Backlog(
       outboxes += LetterMemory.ofOutboxIfParked(status);
       parked += LetterMemory.ofParked(status);
       isPurging |= flow.isPurging() && !link.leader.isLost();
-      for (ShardStatus.Fronts fronts : flow.fronts()) {
-        stage = Math.max(stage, handlers.get(fronts.tag()).stage());
+      for (Fronts fronts : flow.fronts()) {
+        stage = Math.max(stage, contract.handler(fronts.tag()).stage());
       }
     }
     long least = spaces.values().stream().min(Long::compare).orElseThrow();

@@ -1,9 +1,8 @@
 package dev.dedalus.courier;
 
-import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.RouterProtocol;
-import dev.dedalus.value.Row;
-import dev.dedalus.value.Value;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.contract.ToRouter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -19,7 +18,7 @@ public final class Courier {
   static final long PERIOD_MILLIS = 250;
   static final long PAUSE_MILLIS = 100;
 
-  private final Handlers handlers;
+  private final ServiceContract contract;
   private final ServerLinks servers;
   private final IntPredicate isPreferred;
   private final LongSupplier clock;
@@ -48,13 +47,13 @@ public final class Courier {
 
   /** Creates a courier that knows nothing yet. */
   public Courier(
-      CheckedProgram program,
+      ServiceContract contract,
       int shards,
       Rank rank,
       ServerLinks servers,
       NodeSpace space,
       LongSupplier clock) {
-    this.handlers = new Handlers(program);
+    this.contract = contract;
     this.servers = servers;
     this.isPreferred = shard -> shard % rank.count() == rank.number();
     this.clock = clock;
@@ -62,21 +61,16 @@ public final class Courier {
         IntStream.range(0, shards).mapToObj(i -> new ShardLink(i, servers, clock)).toList();
     int couriers = Math.min(rank.count(), shards);
     this.flow =
-        handlers.hasFlowControl()
-            ? Optional.of(new FlowControl(handlers, links, space, couriers, () -> isResting, clock))
+        contract.hasFlowControl()
+            ? Optional.of(new FlowControl(contract, links, space, couriers, () -> isResting, clock))
             : Optional.empty();
     this.scheduler = flow.isPresent() ? flow.get() : new Revision5Scheduler(links, space, clock);
     this.deliveries = new Deliveries(links, scheduler, () -> isResting, clock);
-    this.stalls = new Stalls(handlers, links);
+    this.stalls = new Stalls(contract, links);
   }
 
-  /** Whether a program has channels or timers. */
-  public static boolean isNeededBy(CheckedProgram program) {
-    return !RouterProtocol.facts(program, RouterProtocol.HANDLER).isEmpty();
-  }
-
-  public Handlers handlers() {
-    return handlers;
+  public ServiceContract contract() {
+    return contract;
   }
 
   /** Returns the last report of a shard. Any thread may call this. */
@@ -85,12 +79,12 @@ public final class Courier {
   }
 
   /** Returns the parked messages or the held timers in all shards. Any thread may call this. */
-  public long parked(Handlers.Handler handler) {
+  public long parked(Handler handler) {
     return links.stream().mapToLong(link -> link.status.parked(handler)).sum();
   }
 
   /** Whether a handler has made no progress for 30 s for lack of memory. Any thread may ask. */
-  public boolean isStalled(Handlers.Handler handler) {
+  public boolean isStalled(Handler handler) {
     return stalls.isStalled(handler);
   }
 
@@ -142,23 +136,23 @@ public final class Courier {
   }
 
   /** Handles a reply of a shard's server. */
-  public void received(int shard, String reply, Row row) {
+  public void received(int shard, ToRouter reply) {
     ShardLink link = links.get(shard);
-    Columns columns = new Columns(row.values());
     switch (reply) {
-      case RouterProtocol.STATUS -> reported(link, columns);
-      case RouterProtocol.MAIL ->
-          deliveries.received(link, (int) columns.number(0), columns.tuples(1));
-      case RouterProtocol.RECEIPT, RouterProtocol.PARKED_PAGE -> {
-        link.replied(columns);
+      case ToRouter.Status it -> reported(link, it.term(), it.leader(), ShardStatus.of(it));
+      case ToRouter.Revision5.Status it ->
+          reported(link, it.term(), it.leader(), ShardStatus.of(it));
+      case ToRouter.Mail mail -> deliveries.received(link, (int) mail.target(), mail.letters());
+      case ToRouter.Response response -> {
+        link.replied(response);
         pollIfDue(link);
       }
-      case RouterProtocol.TIMER_DUE -> {
+      case ToRouter.TimerDue _ -> {
         scheduler.timerDue(link);
         link.pollSoon();
         pollIfDue(link);
       }
-      default -> {}
+      case ToRouter.NotYet _, ToRouter.Notification _ -> {}
     }
   }
 
@@ -169,19 +163,15 @@ public final class Courier {
     link.pollMillis = clock.getAsLong() + PERIOD_MILLIS;
     if (!isResting) {
       servers.send(
-          link.shard,
-          link.leader.ask(),
-          RouterProtocol.POLL_STATUS,
-          List.of(Value.of(isPreferred.test(link.shard)), scheduler.pollColumn(link)));
+          link.shard, link.leader.ask(), scheduler.poll(link, isPreferred.test(link.shard)));
     }
   }
 
-  private void reported(ShardLink link, Columns row) {
-    boolean isNewTerm = row.number(0) != link.leader.term() || link.leader.isLost();
-    if (!link.leader.accept(row.number(0), row.number(1))) {
+  private void reported(ShardLink link, long term, long leader, ShardStatus status) {
+    boolean isNewTerm = term != link.leader.term() || link.leader.isLost();
+    if (!link.leader.accept(term, leader)) {
       return;
     }
-    ShardStatus status = ShardStatus.of(row, handlers.hasFlowControl());
     boolean isNew = isNewTerm || !link.status.isCourier();
     link.status = status;
     if (isNewTerm) {

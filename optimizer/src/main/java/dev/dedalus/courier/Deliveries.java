@@ -1,8 +1,10 @@
 package dev.dedalus.courier;
 
 import dev.dedalus.function.SlotFunction;
-import dev.dedalus.semantics.RouterProtocol;
-import dev.dedalus.value.Value;
+import dev.dedalus.semantics.contract.ToRouter.Letter;
+import dev.dedalus.semantics.contract.ToRouter.Receipt;
+import dev.dedalus.semantics.contract.ToServer;
+import dev.dedalus.semantics.contract.ToServer.Cursor;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -147,11 +149,8 @@ final class Deliveries {
           route.blockage.filter(one -> now - one.firstMillis() > RENEWAL_MILLIS).isPresent();
       route.renewMillis = now + RENEWAL_MILLIS;
       route.source.send(
-          RouterProtocol.COLLECT,
-          Value.of(route.target.shard),
-          Value.of(route.cursor),
-          Value.of(isStuck ? 1 : route.size.get()),
-          Value.of(route.founded));
+          new ToServer.CollectMail(
+              route.target.shard, route.cursor, isStuck ? 1 : route.size.get(), route.founded));
     } else {
       pause(route);
     }
@@ -162,15 +161,14 @@ final class Deliveries {
   }
 
   /** The mail follows some message that was executed, so it leaves out none that was not. */
-  void received(ShardLink source, int target, List<Columns> mail) {
+  void received(ShardLink source, int target, List<Letter> mail) {
     Route route = routes.get(source.shard).get(target);
-    long founded = mail.getFirst().number(1) / SlotFunction.SLOTS;
+    long founded = mail.getFirst().source() / SlotFunction.SLOTS;
     if (!route.isBusy && founded != route.founded) {
       route.founded = founded;
       route.cursor = 0;
     }
-    List<Columns> letters =
-        mail.stream().filter(letter -> letter.number(0) > route.cursor).toList();
+    List<Letter> letters = mail.stream().filter(letter -> letter.number() > route.cursor).toList();
     if (route.isBusy || letters.isEmpty() || !canSendTo(route.target)) {
       collect(route);
       return;
@@ -178,9 +176,9 @@ final class Deliveries {
     scheduler
         .admit(source, links.get(target), letters)
         .ifPresentOrElse(
-            admission -> deliver(route, letters.subList(0, admission.letters().size()), admission),
+            admission -> deliver(route, letters.subList(0, admission.letters()), admission),
             () -> {
-              block(route, letters.getFirst().number(2));
+              block(route, letters.getFirst().tag());
               pause(route);
             });
   }
@@ -191,23 +189,23 @@ final class Deliveries {
         Optional.of(new Blockage(tag, route.blockage.map(Blockage::firstMillis).orElse(now), now));
   }
 
-  private void deliver(Route route, List<Columns> letters, Scheduler.Admission admission) {
+  private void deliver(Route route, List<Letter> letters, Scheduler.Admission admission) {
     long bytes =
         letters.stream()
-            .mapToLong(one -> LetterMemory.REPORTED_OVERHEAD + one.bytes(3).length)
+            .mapToLong(one -> LetterMemory.REPORTED_OVERHEAD + one.fields().array().length)
             .sum();
-    long last = letters.getLast().number(0);
-    long firstTag = letters.getFirst().number(2);
+    long last = letters.getLast().number();
+    long firstTag = letters.getFirst().tag();
     int count = letters.size();
     long sentMillis = clock.getAsLong();
     Consumer<Receipt> ended = admission.ended();
     route.isBusy = true;
     inFlightBytes += bytes;
     route.target.call(
-        RouterProtocol.DELIVER,
-        List.of(new Value.SetValue(admission.letters())),
+        admission.message(),
+        Receipt.class,
         reply -> {
-          Receipt receipt = Receipt.of(reply);
+          Receipt receipt = reply.orElse(ShardLink.LOST);
           ended.accept(receipt);
           route.isBusy = false;
           inFlightBytes -= bytes;
@@ -242,18 +240,13 @@ final class Deliveries {
       return;
     }
     hasNewCursors.clear(source.shard);
-    List<Value> cursors =
+    List<Cursor> cursors =
         routes.get(source.shard).stream()
             .filter(route -> route.cursor > 0)
-            .<Value>map(route ->
-                new Value.TupleValue(
-                    List.of(
-                        Value.of(route.target.shard),
-                        Value.of(route.cursor),
-                        Value.of(route.founded))))
+            .map(route -> new Cursor(route.target.shard, route.cursor, route.founded))
             .toList();
     if (!cursors.isEmpty()) {
-      source.send(RouterProtocol.ACKNOWLEDGE, new Value.SetValue(cursors));
+      source.send(new ToServer.Acknowledge(cursors));
     }
   }
 }

@@ -1,7 +1,11 @@
 package dev.dedalus.courier;
 
 import dev.dedalus.courier.Allowances.Pool;
-import dev.dedalus.value.Value;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.contract.ToRouter.Letter;
+import dev.dedalus.semantics.contract.ToServer;
+import dev.dedalus.semantics.contract.ToServer.Delivery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +26,7 @@ final class FlowControl implements Scheduler {
 
   private static final long OVERDRAFT_BYTES_MAX = 1 << 20;
 
-  final Handlers handlers;
+  final ServiceContract contract;
   final Allowances allowances;
   final Purges purges;
 
@@ -43,19 +47,19 @@ final class FlowControl implements Scheduler {
   }
 
   FlowControl(
-      Handlers handlers,
+      ServiceContract contract,
       List<ShardLink> links,
       NodeSpace space,
       int couriers,
       BooleanSupplier isResting,
       LongSupplier clock) {
-    this.handlers = handlers;
+    this.contract = contract;
     this.links = links;
     this.space = space;
     this.isResting = isResting;
     this.allowances = new Allowances(space, couriers);
     this.purges = new Purges(links, clock, isResting);
-    this.backlog = Backlog.of(links, space, handlers);
+    this.backlog = Backlog.of(links, space, contract);
     this.timers = links.stream().map(link -> new TimerRounds(link, this, clock)).toList();
     this.parked = links.stream().map(link -> new ParkedRounds(link, this, clock)).toList();
   }
@@ -84,14 +88,14 @@ final class FlowControl implements Scheduler {
   }
 
   @Override
-  public Value pollColumn(ShardLink link) {
-    return Value.of(purges.isActive());
+  public ToServer poll(ShardLink link, boolean isPreferred) {
+    return new ToServer.PollStatus(isPreferred, purges.isActive());
   }
 
   @Override
   public void reported(ShardLink link) {
     allowances.reported(link);
-    backlog = Backlog.of(links, space, handlers);
+    backlog = Backlog.of(links, space, contract);
     overdraft = overdraft.filter(one -> !one.isRepaid());
     timers.get(link.shard).reported();
     parked.get(link.shard).reported();
@@ -103,7 +107,7 @@ final class FlowControl implements Scheduler {
 
   @Override
   public void advance() {
-    backlog = Backlog.of(links, space, handlers);
+    backlog = Backlog.of(links, space, contract);
     purges.advance();
     links.forEach(this::startRounds);
   }
@@ -131,9 +135,9 @@ final class FlowControl implements Scheduler {
 
   /** A letter needs credit for its parking, and for its allowance. */
   @Override
-  public Optional<Admission> admit(ShardLink source, ShardLink target, List<Columns> letters) {
+  public Optional<Admission> admit(ShardLink source, ShardLink target, List<Letter> letters) {
     long available = allowances.availableBytes(target, Pool.NEW_WORK);
-    List<Columns> covered = prefix(letters, ALLOWANCE_BYTES_MIN, available);
+    List<Letter> covered = prefix(letters, ALLOWANCE_BYTES_MIN, available);
     if (!covered.isEmpty()) {
       return Optional.of(withCredit(target, covered, available));
     }
@@ -144,7 +148,7 @@ final class FlowControl implements Scheduler {
     return willBeCovered ? Optional.empty() : withoutCredit(source, target, letters);
   }
 
-  private static List<Columns> prefix(List<Columns> letters, long allowance, long bytesMax) {
+  private static List<Letter> prefix(List<Letter> letters, long allowance, long bytesMax) {
     long bytes = 0;
     for (int i = 0; i < letters.size(); i++) {
       bytes += LetterMemory.ifParked(letters.get(i)) + allowance;
@@ -155,7 +159,7 @@ final class FlowControl implements Scheduler {
     return letters;
   }
 
-  private Admission withCredit(ShardLink target, List<Columns> letters, long available) {
+  private Admission withCredit(ShardLink target, List<Letter> letters, long available) {
     long speculative = speculativeBytes();
     long sizes = letters.stream().mapToLong(LetterMemory::ifParked).sum();
     long allowance =
@@ -164,10 +168,10 @@ final class FlowControl implements Scheduler {
             ALLOWANCE_BYTES_MIN,
             ALLOWANCE_BYTES_MAX);
     long multiplying = 0;
-    List<Value> entries = new ArrayList<>(letters.size());
-    for (Columns letter : letters) {
-      Handlers.Handler handler = handlers.get(letter.number(2));
-      long bytes = LetterMemory.PENDING_OVERHEAD + letter.bytes(3).length + allowance;
+    List<Delivery> entries = new ArrayList<>(letters.size());
+    for (Letter letter : letters) {
+      Handler handler = contract.handler(letter.tag());
+      long bytes = LetterMemory.PENDING_OVERHEAD + letter.fields().array().length + allowance;
       boolean mayMultiply =
           handler.sends()
               && multiplying + bytes <= speculative
@@ -179,7 +183,8 @@ final class FlowControl implements Scheduler {
         allowances.reserve(target, Pool.NEW_WORK, sizes + allowance * letters.size(), multiplying);
     boolean needsStatus = multiplying > 0 && speculativeBytes() < backlog.spaceBytes() / 64;
     return new Admission(
-        entries,
+        entries.size(),
+        id -> new ToServer.Deliver(id, entries),
         receipt -> {
           reservation.end(receipt);
           if (needsStatus) {
@@ -195,21 +200,24 @@ final class FlowControl implements Scheduler {
    * finish.
    */
   private Optional<Admission> withoutCredit(
-      ShardLink source, ShardLink target, List<Columns> letters) {
+      ShardLink source, ShardLink target, List<Letter> letters) {
     long free = space.report(target.shard).freeBytes();
     boolean growsByParking = free < -space.reserveBytes() && target.status.flow().parkedBytes() > 0;
     if (overdraft.isPresent() || free < space.report(source.shard).freeBytes() || growsByParking) {
       return Optional.empty();
     }
     long bytesMax = Math.min(OVERDRAFT_BYTES_MAX, LetterMemory.ofOutbox(source.status) / 32);
-    List<Columns> few = letters.subList(0, Math.max(1, prefix(letters, 0, bytesMax).size()));
+    List<Letter> few = letters.subList(0, Math.max(1, prefix(letters, 0, bytesMax).size()));
     Optional<Overdraft> mine =
         Optional.of(
-            new Overdraft(source, target.shard, few.getLast().number(0), source.leader.term()));
+            new Overdraft(source, target.shard, few.getLast().number(), source.leader.term()));
     overdraft = mine;
     return Optional.of(
         new Admission(
-            few.stream().map(letter -> entry(letter, 0, false)).toList(),
+            few.size(),
+            id ->
+                new ToServer.Deliver(
+                    id, few.stream().map(letter -> entry(letter, 0, false)).toList()),
             receipt -> {
               if (!receipt.isApplied() && overdraft.equals(mine)) {
                 overdraft = Optional.empty();
@@ -217,16 +225,14 @@ final class FlowControl implements Scheduler {
             }));
   }
 
-  private static Value entry(Columns letter, long allowance, boolean mayMultiply) {
-    List<Value> stored = letter.values();
-    return new Value.TupleValue(
-        List.of(
-            stored.get(0),
-            stored.get(1),
-            stored.get(2),
-            stored.get(3),
-            stored.get(6),
-            Value.of(allowance),
-            Value.of(mayMultiply)));
+  private static Delivery entry(Letter letter, long allowance, boolean mayMultiply) {
+    return new Delivery(
+        letter.number(),
+        letter.source(),
+        letter.tag(),
+        letter.fields(),
+        letter.sender(),
+        allowance,
+        mayMultiply);
   }
 }

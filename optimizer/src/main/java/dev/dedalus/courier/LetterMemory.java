@@ -1,5 +1,7 @@
 package dev.dedalus.courier;
 
+import dev.dedalus.semantics.contract.ToRouter.Letter;
+
 /**
  * The quota that stored messages use, including their views and indexes. A leader reports their
  * encoded size plus {@link #REPORTED_OVERHEAD} for each.
@@ -16,8 +18,8 @@ public final class LetterMemory {
   private LetterMemory() {}
 
   /** Returns the memory that a letter of a mail takes if its receiver parks it. */
-  static long ifParked(Columns letter) {
-    return PARKED_OVERHEAD + letter.bytes(3).length;
+  static long ifParked(Letter letter) {
+    return PARKED_OVERHEAD + letter.fields().array().length;
   }
 
   /** Returns the most memory that the messages of an allowance take if they are all parked. */

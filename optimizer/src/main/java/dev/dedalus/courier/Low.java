@@ -1,7 +1,7 @@
 package dev.dedalus.courier;
 
-import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.StoredAnswers;
+import dev.dedalus.semantics.contract.RouterProtocol;
 
 /**
  * The meaning of a request's {@code low}. Frames and rows encode all cases in one integer, whose

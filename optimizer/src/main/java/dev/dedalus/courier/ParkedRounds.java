@@ -1,8 +1,12 @@
 package dev.dedalus.courier;
 
 import dev.dedalus.courier.Allowances.Pool;
-import dev.dedalus.semantics.RouterProtocol;
-import dev.dedalus.value.Value;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.ToRouter.Front;
+import dev.dedalus.semantics.contract.ToRouter.Fronts;
+import dev.dedalus.semantics.contract.ToRouter.ParkedPage;
+import dev.dedalus.semantics.contract.ToServer;
+import dev.dedalus.semantics.contract.ToServer.Place;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +28,7 @@ final class ParkedRounds {
   private static final long ROUND_MILLIS = 250;
 
   /** Precedes the places of all fronts. */
-  private static final Value START =
-      new Value.TupleValue(List.of(Value.of(Long.MIN_VALUE), Value.of(-1), Value.of(0)));
+  private static final Place START = new Place(Long.MIN_VALUE, -1, 0);
 
   private final ShardLink link;
   private final FlowControl flow;
@@ -37,10 +40,10 @@ final class ParkedRounds {
 
   /** The fronts of one channel or table that multiply, or those that do not. */
   private static final class Queue {
-    final Handlers.Handler handler;
+    final Handler handler;
     final boolean multiplies;
     final BatchSize size = new BatchSize(TASKS_MAX, ROUND_MILLIS);
-    Value cursor = START;
+    Place cursor = START;
     long resumeMillis = Long.MIN_VALUE;
     long probeMillis = Long.MIN_VALUE;
     long startedMillis = Long.MIN_VALUE;
@@ -48,7 +51,7 @@ final class ParkedRounds {
     boolean isProbing;
     long resumedAt;
 
-    Queue(Handlers.Handler handler, boolean multiplies) {
+    Queue(Handler handler, boolean multiplies) {
       this.handler = handler;
       this.multiplies = multiplies;
     }
@@ -65,10 +68,10 @@ final class ParkedRounds {
     calls.reported();
     Map<QueueKey, Queue> known = new HashMap<>(queues);
     queues.clear();
-    for (ShardStatus.Fronts fronts : link.status.flow().fronts()) {
+    for (Fronts fronts : link.status.flow().fronts()) {
       QueueKey key = new QueueKey(fronts.tag(), fronts.multiplies());
       Queue queue =
-          known.getOrDefault(key, new Queue(flow.handlers.get(key.tag()), key.multiplies()));
+          known.getOrDefault(key, new Queue(flow.contract.handler(key.tag()), key.multiplies()));
       if (queue.isProbing && !calls.isOpen()) {
         judgeProbe(queue, fronts.resumedAt() != queue.resumedAt);
       }
@@ -112,18 +115,15 @@ final class ParkedRounds {
     int limit = mayRun(queue) ? queue.size.get() : Math.min(queue.probes, queue.size.get());
     queue.startedMillis = clock.getAsLong();
     calls.call(
-        RouterProtocol.LIST_PARKED,
-        List.of(
-            Value.of(queue.handler.tag()),
-            Value.of(queue.multiplies),
-            queue.cursor,
-            Value.of(limit)),
+        id ->
+            new ToServer.ListParked(id, queue.handler.tag(), queue.multiplies, queue.cursor, limit),
+        ParkedPage.class,
         reply ->
             reply.filter(_ -> !flow.isResting()).ifPresent(page -> listed(queue, page, limit)));
   }
 
-  private void listed(Queue queue, Columns page, int limit) {
-    List<Columns> fronts = page.tuples(1);
+  private void listed(Queue queue, ParkedPage page, int limit) {
+    List<Front> fronts = page.fronts();
     long now = clock.getAsLong();
     if (fronts.isEmpty()) {
       if (queue.cursor.equals(START)) {
@@ -134,7 +134,7 @@ final class ParkedRounds {
       return;
     }
     ResumedTasks tasks = new ResumedTasks(link, flow, queue.handler, queue.multiplies);
-    int examined = tasks.grant(fronts, page.tuples(2));
+    int examined = tasks.grant(fronts, page.successors());
     if (tasks.isEmpty() && now >= queue.probeMillis) {
       examined = Math.min(queue.probes, fronts.size());
       tasks.probe(fronts.subList(0, examined));
@@ -144,7 +144,7 @@ final class ParkedRounds {
     if (examined == fronts.size() && examined < limit) {
       queue.cursor = START;
     } else if (examined > 0) {
-      queue.cursor = new Value.TupleValue(fronts.get(examined - 1).values().subList(0, 3));
+      queue.cursor = fronts.get(examined - 1).place();
     }
     if (tasks.isEmpty()) {
       queue.resumeMillis = now + Courier.PAUSE_MILLIS;
@@ -158,8 +158,7 @@ final class ParkedRounds {
     Allowances.Reservation reservation =
         flow.allowances.reserve(link, Pool.RESUMED_WORK, tasks.bytes(), tasks.multiplyingBytes());
     calls.run(
-        RouterProtocol.RESUME_PARKED,
-        List.of(tasks.value()),
+        tasks::message,
         reservation,
         queue.size,
         () -> queue.resumeMillis = clock.getAsLong() + Courier.PAUSE_MILLIS);

@@ -1,7 +1,8 @@
 package dev.dedalus.courier;
 
-import dev.dedalus.semantics.RouterProtocol;
-import dev.dedalus.value.Value;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.ToRouter.Receipt;
+import dev.dedalus.semantics.contract.ToServer;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -62,7 +63,7 @@ public final class Purges {
   }
 
   /** Starts a purge. None must be active. */
-  public void start(Handlers.Handler channel, Consumer<Result> then) {
+  public void start(Handler channel, Consumer<Result> then) {
     active = new Purge(channel.tag(), clock.getAsLong(), then);
     links.forEach(ShardLink::pollSoon);
   }
@@ -94,10 +95,10 @@ public final class Purges {
   private void drop(Purge purge, ShardLink link) {
     purge.inFlight.set(link.shard);
     link.call(
-        RouterProtocol.PURGE_PARKED,
-        List.of(Value.of(purge.tag)),
+        id -> new ToServer.PurgeParked(id, purge.tag),
+        Receipt.class,
         reply -> {
-          Receipt receipt = Receipt.of(reply);
+          Receipt receipt = reply.orElse(ShardLink.LOST);
           purge.inFlight.clear(link.shard);
           purge.dropped += receipt.tasks();
           if (receipt.tasks() > 0 && !purge.isInterrupted && !isResting.getAsBoolean()) {

@@ -1,24 +1,25 @@
 package dev.dedalus.courier;
 
 import dev.dedalus.courier.Allowances.Pool;
-import dev.dedalus.value.Value;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.ToRouter.Front;
+import dev.dedalus.semantics.contract.ToRouter.Successor;
+import dev.dedalus.semantics.contract.ToServer;
+import dev.dedalus.semantics.contract.ToServer.Place;
+import dev.dedalus.semantics.contract.ToServer.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * Chooses the entries of one round from a listing. A front has the columns (deadline, number,
- * ordinal, need). A later message of its pair has (the front's number, number, tag, need,
- * multiplies).
- */
+/** Chooses the entries of one round from a listing. */
 final class ResumedTasks {
   private final FlowControl flow;
-  private final Handlers.Handler handler;
+  private final Handler handler;
   private final boolean multiplies;
   private final long limitBytes;
   private final long availableBytes;
-  private final List<Value> tasks = new ArrayList<>();
+  private final List<Task> tasks = new ArrayList<>();
   private long bytes;
   private long multiplyingBytes;
 
@@ -27,7 +28,7 @@ final class ResumedTasks {
    *
    * @param multiplies whether the fronts have multiplied in their last attempts
    */
-  ResumedTasks(ShardLink link, FlowControl flow, Handlers.Handler handler, boolean multiplies) {
+  ResumedTasks(ShardLink link, FlowControl flow, Handler handler, boolean multiplies) {
     this.flow = flow;
     this.handler = handler;
     this.multiplies = multiplies;
@@ -39,14 +40,14 @@ final class ResumedTasks {
    * Adds the messages or timers that have room, and returns the number of fronts that it has dealt
    * with. It stops at a front that will have room soon, and passes over one that is too large.
    */
-  int grant(List<Columns> fronts, List<Columns> successors) {
-    Map<Long, List<Columns>> byFront =
-        successors.stream().collect(Collectors.groupingBy(one -> one.number(0)));
+  int grant(List<Front> fronts, List<Successor> successors) {
+    Map<Long, List<Successor>> byFront =
+        successors.stream().collect(Collectors.groupingBy(Successor::front));
     for (int i = 0; i < fronts.size(); i++) {
-      Columns front = fronts.get(i);
-      long need = front.number(3);
-      if (add(front.values().subList(0, 3), handler, need, multiplies)) {
-        addSuccessors(byFront.getOrDefault(front.number(1), List.of()), need);
+      Front front = fronts.get(i);
+      long need = front.need();
+      if (add(front.place(), handler, need, multiplies)) {
+        addSuccessors(byFront.getOrDefault(front.number(), List.of()), need);
       } else if (!isTooLarge(need)) {
         return i;
       }
@@ -63,18 +64,18 @@ final class ResumedTasks {
   }
 
   /** A message that has never been tried probably needs as much as the front of its channel. */
-  private void addSuccessors(List<Columns> successors, long needOfFront) {
-    for (Columns next : successors) {
-      Handlers.Handler its = flow.handlers.get(next.number(2));
-      long need = next.number(3) == 0 && its.equals(handler) ? needOfFront : next.number(3);
-      if (!add(List.of(Value.of(0), next.values().get(1), Value.of(0)), its, need, next.flag(4))) {
+  private void addSuccessors(List<Successor> successors, long needOfFront) {
+    for (Successor next : successors) {
+      Handler its = flow.contract.handler(next.tag());
+      long need = next.need() == 0 && its.equals(handler) ? needOfFront : next.need();
+      if (!add(new Place(0, next.number(), 0), its, need, next.multiplies())) {
         return;
       }
     }
   }
 
   /** The allowance has a margin if there is room, because the need may have grown. */
-  private boolean add(List<Value> place, Handlers.Handler of, long need, boolean mustMultiply) {
+  private boolean add(Place place, Handler of, long need, boolean mustMultiply) {
     long left = availableBytes - bytes;
     if (need > left || (mustMultiply && !flow.permits(of.stage(), multiplyingBytes, need))) {
       return false;
@@ -87,17 +88,17 @@ final class ResumedTasks {
   }
 
   /** Adds some fronts with equal parts of the available credit. They must not multiply. */
-  void probe(List<Columns> fronts) {
-    for (Columns front : fronts) {
-      long allowance = Math.min(front.number(3), availableBytes / fronts.size());
-      append(front.values().subList(0, 3), handler, allowance, false);
+  void probe(List<Front> fronts) {
+    for (Front front : fronts) {
+      long allowance = Math.min(front.need(), availableBytes / fronts.size());
+      append(front.place(), handler, allowance, false);
     }
   }
 
-  private void append(List<Value> place, Handlers.Handler of, long allowance, boolean mayMultiply) {
-    List<Value> task = new ArrayList<>(place);
-    task.addAll(List.of(Value.of(of.tag()), Value.of(allowance), Value.of(mayMultiply)));
-    tasks.add(new Value.TupleValue(task));
+  private void append(Place place, Handler of, long allowance, boolean mayMultiply) {
+    tasks.add(
+        new Task(
+            place.deadline(), place.number(), place.ordinal(), of.tag(), allowance, mayMultiply));
     bytes += allowance;
     multiplyingBytes += mayMultiply ? allowance : 0;
   }
@@ -114,8 +115,7 @@ final class ResumedTasks {
     return multiplyingBytes;
   }
 
-  /** Returns the last column of {@code resume_parked}. */
-  Value value() {
-    return new Value.SetValue(tasks);
+  ToServer message(long id) {
+    return new ToServer.ResumeParked(id, tasks);
   }
 }

@@ -1,6 +1,8 @@
 package dev.dedalus.courier;
 
-import dev.dedalus.value.Value;
+import dev.dedalus.semantics.contract.ToRouter.Letter;
+import dev.dedalus.semantics.contract.ToServer;
+import dev.dedalus.semantics.contract.ToServer.Revision5;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -43,8 +45,9 @@ final class Revision5Scheduler implements Scheduler {
   }
 
   @Override
-  public Value pollColumn(ShardLink link) {
-    return Value.of(hasRoom(link) ? states.get(link.shard).firings.get() : 0);
+  public ToServer poll(ShardLink link, boolean isPreferred) {
+    return new Revision5.PollStatus(
+        isPreferred, hasRoom(link) ? states.get(link.shard).firings.get() : 0);
   }
 
   @Override
@@ -76,16 +79,16 @@ final class Revision5Scheduler implements Scheduler {
   }
 
   @Override
-  public Optional<Admission> admit(ShardLink source, ShardLink target, List<Columns> letters) {
+  public Optional<Admission> admit(ShardLink source, ShardLink target, List<Letter> letters) {
     if (!hasRoom(target)) {
       return Optional.empty();
     }
+    List<Revision5.Message> messages =
+        letters.stream()
+            .map(one -> new Revision5.Message(one.number(), one.source(), one.tag(), one.fields()))
+            .toList();
     return Optional.of(
-        new Admission(
-            letters.stream()
-                .<Value>map(letter -> new Value.TupleValue(letter.values().subList(0, 4)))
-                .toList(),
-            _ -> {}));
+        new Admission(letters.size(), id -> new Revision5.Deliver(id, messages), _ -> {}));
   }
 
   @Override

@@ -1,9 +1,11 @@
 package dev.dedalus.courier;
 
-import dev.dedalus.value.Value;
-import java.util.List;
+import dev.dedalus.semantics.contract.ToRouter.Receipt;
+import dev.dedalus.semantics.contract.ToRouter.Response;
+import dev.dedalus.semantics.contract.ToServer;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /** Allows one open call to a shard at a time, and requires a new status between two rounds. */
@@ -37,11 +39,12 @@ final class RoundCalls {
   }
 
   /** Makes a call that changes nothing; see {@link ShardLink#call}. */
-  void call(String channel, List<Value> columns, Consumer<Optional<Columns>> then) {
+  <T extends Response> void call(
+      LongFunction<ToServer> message, Class<T> type, Consumer<Optional<T>> then) {
     isOpen = true;
     link.call(
-        channel,
-        columns,
+        message,
+        type,
         reply -> {
           isOpen = false;
           then.accept(reply);
@@ -54,17 +57,16 @@ final class RoundCalls {
    * @param pause runs if the round was not applied
    */
   void run(
-      String channel,
-      List<Value> columns,
+      LongFunction<ToServer> message,
       Allowances.Reservation reservation,
       BatchSize size,
       Runnable pause) {
     long sentMillis = clock.getAsLong();
     call(
-        channel,
-        columns,
+        message,
+        Receipt.class,
         reply -> {
-          Receipt receipt = Receipt.of(reply);
+          Receipt receipt = reply.orElse(ShardLink.LOST);
           reservation.end(receipt);
           awaitStatus();
           if (receipt.isApplied()) {

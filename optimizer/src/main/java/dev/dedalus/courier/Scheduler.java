@@ -1,22 +1,26 @@
 package dev.dedalus.courier;
 
-import dev.dedalus.value.Value;
+import dev.dedalus.semantics.contract.ToRouter.Letter;
+import dev.dedalus.semantics.contract.ToRouter.Receipt;
+import dev.dedalus.semantics.contract.ToServer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /** Decides when messages and timers have room to run. The revision of the library selects one. */
 sealed interface Scheduler permits FlowControl, Revision5Scheduler {
   /**
    * The first letters of a mail, which may be delivered now.
    *
-   * @param letters as the channel {@code deliver} has them
+   * @param letters their number
+   * @param message creates their delivery for an id
    * @param ended must get the receipt
    */
-  record Admission(List<Value> letters, Consumer<Receipt> ended) {}
+  record Admission(int letters, LongFunction<ToServer> message, Consumer<Receipt> ended) {}
 
-  /** Returns the last column of a poll. */
-  Value pollColumn(ShardLink link);
+  /** Returns the next request for the status of a shard. */
+  ToServer poll(ShardLink link, boolean isPreferred);
 
   /** Handles a new status of a shard. */
   void reported(ShardLink link);
@@ -31,7 +35,7 @@ sealed interface Scheduler permits FlowControl, Revision5Scheduler {
   boolean mayDeliverTo(ShardLink target);
 
   /** Returns the letters that have room, or empty if the first has none. */
-  Optional<Admission> admit(ShardLink source, ShardLink target, List<Columns> letters);
+  Optional<Admission> admit(ShardLink source, ShardLink target, List<Letter> letters);
 
   /** Whether requests that can send messages must wait, whatever their shard. */
   boolean refusesSenders();

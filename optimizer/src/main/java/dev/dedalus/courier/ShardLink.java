@@ -1,18 +1,23 @@
 package dev.dedalus.courier;
 
-import dev.dedalus.value.Value;
-import java.util.ArrayList;
+import dev.dedalus.semantics.contract.ToRouter.Receipt;
+import dev.dedalus.semantics.contract.ToRouter.Response;
+import dev.dedalus.semantics.contract.ToServer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /** A courier's contact with the leader of one shard: its last report, and the calls in flight. */
 final class ShardLink {
   /** After this time, a call or its reply counts as lost. */
   static final long REPLY_MILLIS_MAX = 5_000;
+
+  /** Stands for a receipt that has not arrived. */
+  static final Receipt LOST = new Receipt(0, false, 0, 0);
 
   final int shard;
   final LeaderContact leader = new LeaderContact();
@@ -28,7 +33,7 @@ final class ShardLink {
   private final Map<Long, Call> calls = new LinkedHashMap<>();
   private long lastId;
 
-  private record Call(long sentMillis, Consumer<Optional<Columns>> then) {}
+  private record Call(long sentMillis, Consumer<Optional<Response>> then) {}
 
   ShardLink(int shard, ServerLinks links, LongSupplier clock) {
     this.shard = shard;
@@ -36,24 +41,23 @@ final class ShardLink {
     this.clock = clock;
   }
 
-  void send(String channel, Value... columns) {
-    links.send(shard, leader.server(), channel, List.of(columns));
+  void send(ToServer message) {
+    links.send(shard, leader.server(), message);
   }
 
   /**
-   * Sends a message whose first column is a new id.
+   * Sends a message with a new id.
    *
-   * @param then gets the reply that begins with that id, or empty if there will be none
+   * @param then gets the reply with that id, or empty if there will be none
    */
-  void call(String channel, List<Value> columns, Consumer<Optional<Columns>> then) {
-    calls.put(++lastId, new Call(clock.getAsLong(), then));
-    List<Value> all = new ArrayList<>(columns);
-    all.addFirst(Value.of(lastId));
-    links.send(shard, leader.server(), channel, all);
+  <T extends Response> void call(
+      LongFunction<ToServer> message, Class<T> reply, Consumer<Optional<T>> then) {
+    calls.put(++lastId, new Call(clock.getAsLong(), any -> then.accept(any.map(reply::cast))));
+    send(message.apply(lastId));
   }
 
-  void replied(Columns reply) {
-    Call call = calls.remove(reply.number(0));
+  void replied(Response reply) {
+    Call call = calls.remove(reply.id());
     if (call != null) {
       call.then().accept(Optional.of(reply));
     }

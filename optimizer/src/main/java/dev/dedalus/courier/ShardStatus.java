@@ -1,5 +1,9 @@
 package dev.dedalus.courier;
 
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.ToRouter;
+import dev.dedalus.semantics.contract.ToRouter.Entry;
+import dev.dedalus.semantics.contract.ToRouter.Fronts;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -49,16 +53,6 @@ public record ShardStatus(
   }
 
   /**
-   * The held timers of a table, or the parked messages of a channel that are the first of their
-   * pair of keys.
-   *
-   * @param multiplies whether their last attempts have multiplied
-   * @param resumedAt the index at which any of the table or the channel has last been executed
-   * @param first the number of the oldest message, or the index of the earliest timer's row
-   */
-  record Fronts(long tag, boolean multiplies, long count, long resumedAt, long first) {}
-
-  /**
    * The part of a report that only revision 5 has.
    *
    * @param isStopped whether the dead letters are at their limit
@@ -68,41 +62,44 @@ public record ShardStatus(
     static final Revision5 NONE = new Revision5(false, false);
   }
 
-  static ShardStatus of(Columns row, boolean hasFlowControl) {
-    Columns mail = row.tuple(4);
-    Columns timers = row.tuple(6);
+  static ShardStatus of(ToRouter.Status status) {
+    ToRouter.Load load = status.load();
     return new ShardStatus(
-        row.flag(2),
-        row.number(3),
-        mail.number(0),
-        mail.number(1),
-        mail.flag(2),
-        hasFlowControl ? row.number(5) : row.tuple(5).number(0),
-        Math.max(0, timers.number(0)),
-        hasFlowControl ? flow(row) : Flow.NONE,
-        hasFlowControl ? Revision5.NONE : new Revision5(row.tuple(5).flag(1), timers.flag(1)));
+        status.isCourier(),
+        status.now(),
+        status.outbox().messages(),
+        status.outbox().oldest(),
+        status.outbox().isFull(),
+        status.deadLetters(),
+        Math.max(0, status.timers().nextDue()),
+        new Flow(
+            load.applied(),
+            load.tail(),
+            load.outboxBytes(),
+            load.parkedBytes(),
+            load.isPurging(),
+            Math.max(0, status.timers().earliestHeld()),
+            status.fronts(),
+            map(status.parked()),
+            map(status.firstLetters())),
+        Revision5.NONE);
   }
 
-  private static Flow flow(Columns row) {
-    Columns load = row.tuple(7);
-    return new Flow(
-        load.number(0),
-        load.number(1),
-        load.number(2),
-        load.number(3),
-        load.flag(4),
-        Math.max(0, row.tuple(6).number(1)),
-        row.tuples(8).stream()
-            .map(one ->
-                new Fronts(one.number(0), one.flag(1), one.number(2), one.number(3), one.number(4)))
-            .toList(),
-        pairs(row.tuples(9)),
-        pairs(row.tuples(10)));
+  static ShardStatus of(ToRouter.Revision5.Status status) {
+    return new ShardStatus(
+        status.isCourier(),
+        status.now(),
+        status.outbox().messages(),
+        status.outbox().oldest(),
+        status.outbox().isFull(),
+        status.deadLetters().count(),
+        Math.max(0, status.timers().nextDue()),
+        Flow.NONE,
+        new Revision5(status.deadLetters().isStopped(), status.timers().isFiring()));
   }
 
-  private static Map<Long, Long> pairs(List<Columns> pairs) {
-    return pairs.stream()
-        .collect(Collectors.toUnmodifiableMap(one -> one.number(0), one -> one.number(1)));
+  private static Map<Long, Long> map(List<Entry> entries) {
+    return entries.stream().collect(Collectors.toUnmodifiableMap(Entry::key, Entry::value));
   }
 
   /** Returns the age of the oldest message, or 0 if there is none. */
@@ -116,7 +113,7 @@ public record ShardStatus(
   }
 
   /** Returns the number of parked messages of a channel, or of held timers of a table. */
-  long parked(Handlers.Handler handler) {
+  long parked(Handler handler) {
     return handler.isTimer()
         ? flow.fronts().stream()
             .filter(one -> one.tag() == handler.tag())

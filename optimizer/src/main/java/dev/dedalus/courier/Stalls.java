@@ -1,5 +1,8 @@
 package dev.dedalus.courier;
 
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.contract.ToRouter.Fronts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +18,7 @@ import java.util.stream.Collectors;
 final class Stalls {
   static final long STALL_MILLIS = 30_000;
 
-  private final Handlers handlers;
+  private final ServiceContract contract;
   private final List<ShardLink> links;
   private final Map<Queue, Progress> progress = new HashMap<>();
   private volatile Set<Long> stalled = Set.of();
@@ -30,13 +33,13 @@ final class Stalls {
    */
   private record Progress(long first, long parked, long millis) {}
 
-  Stalls(Handlers handlers, List<ShardLink> links) {
-    this.handlers = handlers;
+  Stalls(ServiceContract contract, List<ShardLink> links) {
+    this.contract = contract;
     this.links = links;
   }
 
   /** Any thread may call this. */
-  boolean isStalled(Handlers.Handler handler) {
+  boolean isStalled(Handler handler) {
     return stalled.contains(handler.tag());
   }
 
@@ -51,8 +54,8 @@ final class Stalls {
     Map<Queue, Progress> earlier = new HashMap<>(progress);
     progress.clear();
     for (ShardLink link : links) {
-      for (ShardStatus.Fronts fronts : link.status.flow().fronts()) {
-        Handlers.Handler handler = handlers.get(fronts.tag());
+      for (Fronts fronts : link.status.flow().fronts()) {
+        Handler handler = contract.handler(fronts.tag());
         if (link.leader.isLost()
             || backlog.map(one -> one.yields(handler.stage(), 0)).orElse(true)) {
           continue;

@@ -1,9 +1,7 @@
 package dev.dedalus.courier;
 
 import dev.dedalus.courier.Allowances.Pool;
-import dev.dedalus.semantics.RouterProtocol;
-import dev.dedalus.value.Value;
-import java.util.List;
+import dev.dedalus.semantics.contract.ToServer;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,7 +26,8 @@ final class TimerRounds {
     this.flow = flow;
     this.clock = clock;
     this.calls = new RoundCalls(link, clock);
-    this.canSend = flow.handlers.all().stream().anyMatch(one -> one.isTimer() && one.sends());
+    this.canSend =
+        flow.contract.handlers().values().stream().anyMatch(one -> one.isTimer() && one.sends());
   }
 
   static BatchSize newBatchSize() {
@@ -61,8 +60,7 @@ final class TimerRounds {
         flow.allowances.reserve(
             link, Pool.NEW_WORK, allowance * firings, mayMultiply ? allowance * firings : 0);
     calls.run(
-        RouterProtocol.FIRE_TIMERS,
-        List.of(Value.of(firings), Value.of(allowance), Value.of(mayMultiply)),
+        id -> new ToServer.FireTimers(id, firings, allowance, mayMultiply),
         reservation,
         size,
         () -> resumeMillis = clock.getAsLong() + Courier.PAUSE_MILLIS);

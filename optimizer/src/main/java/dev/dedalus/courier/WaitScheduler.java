@@ -1,8 +1,10 @@
 package dev.dedalus.courier;
 
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.contract.ToRouter.Notification;
+import dev.dedalus.semantics.contract.ToRouter.TopicEvent;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.value.Fact;
-import dev.dedalus.value.Row;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,7 +41,7 @@ public final class WaitScheduler<W> {
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  private final Topics topics;
+  private final ServiceContract contract;
   private final ServerLinks links;
   private final LongSupplier clock;
   private final Consumer<Attempt> sender;
@@ -87,8 +89,8 @@ public final class WaitScheduler<W> {
     Group(Fact request, Feed feed) {
       this.request = request;
       this.feed = feed;
-      this.watched = topics.of(request);
-      this.isRead = topics.isRead(request.relation());
+      this.watched = contract.topicsOf(request);
+      this.isRead = contract.isRead(request.relation());
       watched.forEach(topic ->
           feed.byTopic.computeIfAbsent(topic, _ -> LinkedHashSet.newLinkedHashSet(1)).add(this));
     }
@@ -206,8 +208,12 @@ public final class WaitScheduler<W> {
   }
 
   public WaitScheduler(
-      Topics topics, int shards, ServerLinks links, LongSupplier clock, Consumer<Attempt> sender) {
-    this.topics = topics;
+      ServiceContract contract,
+      int shards,
+      ServerLinks links,
+      LongSupplier clock,
+      Consumer<Attempt> sender) {
+    this.contract = contract;
     this.links = links;
     this.clock = clock;
     this.sender = sender;
@@ -285,32 +291,32 @@ public final class WaitScheduler<W> {
     feed.byTopic.values().forEach(all -> all.forEach(Group::change));
   }
 
-  /** Handles a {@link RouterProtocol#NOTIFICATION}. */
-  public void received(int shard, Row notification) {
+  /** Handles a notification from a shard's leader. */
+  public void received(int shard, Notification notification) {
     Feed feed = feeds.get(shard);
-    Columns row = new Columns(notification.values());
-    long known = row.number(0) == feed.leader.term() && !feed.leader.isLost() ? feed.issue : -1;
-    if (!feed.leader.accept(row.number(0), row.number(1))) {
+    long known =
+        notification.term() == feed.leader.term() && !feed.leader.isLost() ? feed.issue : -1;
+    if (!feed.leader.accept(notification.term(), notification.leader())) {
       return;
     }
-    if (row.number(4) > 0) {
-      feed.clockOffset = row.number(4) - clock.getAsLong();
+    if (notification.now() > 0) {
+      feed.clockOffset = notification.now() - clock.getAsLong();
     }
-    if (row.number(3) <= known) {
+    if (notification.number() <= known) {
       return;
     }
-    if (row.number(2) != known) {
+    if (notification.previous() != known) {
       poll(feed);
     }
-    feed.issue = row.number(3);
-    for (Columns news : row.tuples(5)) {
-      Set<Group> concerned = feed.byTopic.getOrDefault(news.number(1), Set.of());
+    feed.issue = notification.number();
+    for (TopicEvent event : notification.events()) {
+      Set<Group> concerned = feed.byTopic.getOrDefault(event.topic(), Set.of());
       for (Group group : concerned) {
-        if (news.number(2) < 0) {
+        if (event.alarm() < 0) {
           group.change();
         } else {
           group.futileAt = group.changes;
-          group.setAlarm(news.number(2));
+          group.setAlarm(event.alarm());
         }
       }
     }
@@ -355,7 +361,7 @@ public final class WaitScheduler<W> {
     feed.neededMillis = feed.parked > 0 ? now + LINGER_MILLIS : feed.neededMillis;
     if (now < feed.neededMillis && now >= feed.renewMillis) {
       feed.renewMillis = now + PERIOD_MILLIS;
-      links.send(shard, feed.leader.ask(), RouterProtocol.SUBSCRIBE, List.of());
+      links.send(shard, feed.leader.ask(), new ToServer.Subscribe());
     }
   }
 

@@ -1,11 +1,12 @@
 package dev.dedalus.evaluate;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
-import dev.dedalus.semantics.CourierVersion;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Rule;
@@ -49,14 +50,6 @@ public record Containment(
     List<String> sends,
     boolean guardsSends) {
 
-  /** The relation that has a row while a tick applies a delivery or a firing. */
-  public static final String BACKGROUND = "raft::handles";
-
-  /** The relation that has a row if a tick's transaction stores its changes and its messages. */
-  public static final String COMMITS = "raft::commits";
-
-  private static final String POSTS = "raft::posts";
-
   /** For rules that get no signals from the engine. */
   static final Containment NONE =
       new Containment(Set.of(), Collections.emptyNavigableMap(), false, List.of(), false);
@@ -79,19 +72,18 @@ public record Containment(
       }
     }
     List<String> sends = sends(part, relations);
-    boolean lacksFlowControl =
-        CourierVersion.of(placement.program()).equals(Optional.of(CourierVersion.UNLIMITED));
+    ServiceContract contract = ServiceContract.of(placement.program());
     return new Containment(
         relations,
         requests,
         placement.readsSignal(part, Relation.FULL),
         sends,
-        lacksFlowControl && !sends.isEmpty());
+        contract.needsCourier() && !contract.hasFlowControl() && !sends.isEmpty());
   }
 
   private static List<String> sends(Part part, Set<String> contained) {
     return part.rules().stream()
-        .filter(rule -> head(rule).equals(POSTS))
+        .filter(rule -> head(rule).equals(RaftSchema.POSTS.qualified()))
         .flatMap(rule -> reads(rule, contained).stream())
         .map(BodyItem.Literal::relation)
         .distinct()

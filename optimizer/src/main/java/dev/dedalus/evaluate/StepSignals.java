@@ -1,6 +1,7 @@
 package dev.dedalus.evaluate;
 
 import dev.dedalus.encoding.CanonicalBytes;
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -99,8 +100,8 @@ final class StepSignals {
     return containment.guardsSends()
         && hasRequest()
         && abandoned.ceilingKey(tick) == null
-        && !evaluator.rows(Containment.BACKGROUND).isEmpty()
-        && !evaluator.rows(Containment.COMMITS).isEmpty()
+        && !evaluator.rows(RaftSchema.HANDLES.qualified()).isEmpty()
+        && !evaluator.rows(RaftSchema.COMMITS.qualified()).isEmpty()
         && evaluator.rows(Relation.BUDGET).stream()
             .allMatch(offer -> offer.get(1).equals(Value.of(true)));
   }

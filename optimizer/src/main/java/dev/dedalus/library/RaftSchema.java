@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * The relations of {@code lib/raft} that Java code finds in a program by their names. A plan of any
  * released revision may be running, so such a relation must keep its name and its columns.
  *
- * <p>The messages between servers and routers are in {@code RouterProtocol}. The certificate
+ * <p>The messages between servers and routers are in {@code semantics.contract}. The certificate
  * checker has its own names, because it must not depend on the code whose results it checks.
  */
 public enum RaftSchema {
@@ -40,6 +40,14 @@ public enum RaftSchema {
   EXECUTES(4, 4),
   /** {@code (number, client, id, tag)}: a read that this tick answers. */
   READER(4, 4),
+  /** {@code (client, id, now, revision)}: the stamps of the command that this tick executes. */
+  EXECUTED(4, 4),
+  /** {@code (client, id, now)}: the time of a read that this tick answers. */
+  SERVED(3, 4),
+  /** {@code (index)}: this tick's transaction stores its changes and its messages. */
+  COMMITS(1, 4),
+  /** Holds if this tick's command has to wait. */
+  WITHHELD(0, 5),
   /** {@code (key, client, id, index, fingerprint, code, value)}: the reply to a command. */
   REPLIES(7, 4),
   /** The stored replies of commands without a key. Only the expansion of a service has them. */
@@ -49,6 +57,8 @@ public enum RaftSchema {
 
   /** {@code (millis)}: the agreed time of the applied entries. */
   TIME(1, 4),
+  /** {@code (millis)}: the time of this tick's command. */
+  NOW(1, 4),
   /** {@code (revision)}: the revision of the entry that this tick applies. */
   REVISION(1, 4),
   /** {@code (difference)}: the last revision minus the index of its entry. */
@@ -64,6 +74,10 @@ public enum RaftSchema {
   HIGH_WATER(2, 5),
   /** {@code (router, target, letter)}: a message that the leader passes to a router. */
   ENCLOSED(3, 5),
+  /** Holds if this tick's transaction sends a message. */
+  POSTS(0, 5),
+  /** {@code (index, tag)}: the delivery or the firing that this tick applies. */
+  HANDLES(2, 5),
   /** {@code (number, slot, millis, error)}: the dead letter that this tick stores. */
   BURIES(4, 5),
   /** {@code (index, kind, number, tag, source, ordinal, fields)}: this tick's background entry. */

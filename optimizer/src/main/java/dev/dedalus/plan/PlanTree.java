@@ -10,12 +10,11 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
-import dev.dedalus.semantics.CourierVersion;
 import dev.dedalus.semantics.SecretParameter;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.value.Value;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -102,7 +101,7 @@ final class PlanTree {
    * accept the program and fail to carry its messages, but they refuse an unknown key.
    */
   static void courier(ObjectNode json, CheckedProgram program) {
-    if (CourierVersion.of(program).equals(Optional.of(CourierVersion.FLOW_CONTROL))) {
+    if (ServiceContract.of(program).hasFlowControl()) {
       json.put(COURIER, 2);
     }
   }

@@ -1,7 +1,7 @@
 package dev.dedalus.plan;
 
-import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.RowRules;
+import dev.dedalus.semantics.contract.RouterProtocol;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.RowRules;
 import dev.dedalus.semantics.TableMigration;
 import dev.dedalus.semantics.check.Checker;
-import dev.dedalus.semantics.replicated.ExpansionProof;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
@@ -52,7 +52,7 @@ record ServiceTable(String init, String deadline, long defaultDeadline, List<Sou
 
   /** Describes the author's tables in an expansion, by name. Other programs have none. */
   static Map<String, ServiceTable> of(CheckedProgram program, Component component) {
-    if (!ExpansionProof.isExpansion(program)) {
+    if (!ServiceContract.isService(program)) {
       return Map.of();
     }
     RowRules rules = Checker.rowRules(program);

@@ -5,9 +5,10 @@ import dev.dedalus.replication.RuleChange;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.DeclaredTypes;
-import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.RowRules;
 import dev.dedalus.semantics.TableMigration;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.TypeName;
@@ -52,7 +53,7 @@ public record QueryTable(
 
   /** Returns the tables with the pending messages and the dead letters of a service. */
   static List<QueryTable> letters(CheckedProgram program) {
-    return RouterProtocol.isService(program)
+    return ServiceContract.isService(program)
         ? of(program, name -> name.startsWith(RouterProtocol.LETTERS))
         : List.of();
   }
@@ -77,7 +78,7 @@ public record QueryTable(
                 .findFirst();
         boolean isPerNode = log.isEmpty() && component.instances() > 1;
         List<Declaration.Column> columns =
-            columns(table, RouterProtocol.isService(program), isPerNode);
+            columns(table, ServiceContract.isService(program), isPerNode);
         tables.add(
             new QueryTable(
                 Collections.frequency(names, name) > 1 ? component.name() + "::" + name : name,

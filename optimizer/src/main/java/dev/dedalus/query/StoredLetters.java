@@ -1,7 +1,7 @@
 package dev.dedalus.query;
 
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.value.Value;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.semantics.replicated.ExpansionProof;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -112,7 +113,7 @@ public final class ShardingRewrite implements Rewrite {
     SequencedMap<String, List<String>> claims = new LinkedHashMap<>();
     claims.put("declaredRequests", requests.stream().sorted().toList());
     claims.put("declaredTables", tables.stream().sorted().toList());
-    if (ExpansionProof.isExpansion(program)) {
+    if (ServiceContract.isService(program)) {
       ExpansionProof proof = ExpansionProof.of(program);
       if (!proof.faults().isEmpty()) {
         throw RefusedException.of(step, "proof", proof.faults().getFirst().reason());

@@ -1,6 +1,5 @@
 package dev.dedalus.semantics;
 
-import dev.dedalus.library.RaftSchema;
 import dev.dedalus.syntax.Declaration;
 import java.util.List;
 
@@ -25,14 +24,5 @@ public final class StoredAnswers {
         .filter(Declaration.Table::storesAnswers)
         .map(Declaration.Table::name)
         .toList();
-  }
-
-  /**
-   * Returns whether a component is known to store no answer to a read. That holds for a replicated
-   * service. A plan has only its expansion, which is recognized by a durable table of every
-   * revision.
-   */
-  public static boolean excludeReads(CheckedProgram program, String component) {
-    return tables(program, component).contains(RaftSchema.UNKEYED_REPLIES.qualified());
   }
 }

@@ -13,7 +13,8 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.GeneratedNames;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
@@ -202,7 +203,8 @@ final class SimulatedCluster {
           && arrivals.stream()
               .map(Fact::relation)
               .anyMatch(name ->
-                  name.equals(RouterProtocol.DELIVER) || name.equals(RouterProtocol.ACKNOWLEDGE))) {
+                  name.equals(RouterProtocol.name(ToServer.Deliver.class))
+                      || name.equals(RouterProtocol.name(ToServer.Acknowledge.class)))) {
         courierTarget = Optional.of(process.node);
       }
       lastStepDecided =

@@ -1,12 +1,10 @@
 package dev.dedalus.testing;
 
 import dev.dedalus.courier.Courier;
-import dev.dedalus.courier.Handlers;
 import dev.dedalus.courier.Low;
 import dev.dedalus.courier.NodeSpace;
 import dev.dedalus.courier.ReplyMerger;
 import dev.dedalus.courier.ServerLinks;
-import dev.dedalus.courier.Topics;
 import dev.dedalus.courier.WaitScheduler;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
@@ -14,7 +12,10 @@ import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Request;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.contract.ToRouter;
+import dev.dedalus.semantics.contract.ToRouter.Notification;
 import dev.dedalus.testing.service.ServerTest;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -39,6 +40,8 @@ import java.util.stream.LongStream;
  * (docs/decisions/0075-routers-are-couriers.md).
  */
 final class SimulatedRouter {
+  private static final String NOT_YET = RouterProtocol.name(ToRouter.NotYet.class);
+
   /** After this many messages and firings, the courier rests, because periodic work never ends. */
   static final int BACKGROUND_MAX = 150;
 
@@ -56,7 +59,7 @@ final class SimulatedRouter {
 
   private final Execution run;
   private final CheckedProgram program;
-  private final Topics topics;
+  private final ServiceContract contract;
   private final Transactions transactions;
   private final SplittableRandom random;
   private final Map<Fact, Long> deadlines = new LinkedHashMap<>();
@@ -84,10 +87,10 @@ final class SimulatedRouter {
   SimulatedRouter(Execution run, Transactions transactions) {
     this.run = run;
     this.program = run.setup.program;
-    this.topics = new Topics(program);
+    this.contract = ServiceContract.of(program);
     this.transactions = transactions;
     this.random = new SplittableRandom(run.seed);
-    this.isShortOfSpace = new Handlers(program).hasFlowControl() && random.nextBoolean();
+    this.isShortOfSpace = contract.hasFlowControl() && random.nextBoolean();
     start();
   }
 
@@ -95,18 +98,19 @@ final class SimulatedRouter {
     networks = run.cluster.network().networks();
     ServerLinks links = ShardedNetwork.links(program, networks::get);
     courier =
-        Optional.of(program)
-            .filter(Courier::isNeededBy)
+        Optional.of(contract)
+            .filter(ServiceContract::needsCourier)
             .map(_ ->
                 new Courier(
-                    program,
+                    contract,
                     networks.size(),
                     Courier.Rank.ONLY,
                     links,
                     this::space,
                     run.cluster::nowMillis));
     scheduler =
-        new WaitScheduler<>(topics, networks.size(), links, run.cluster::nowMillis, this::attempt);
+        new WaitScheduler<>(
+            contract, networks.size(), links, run.cluster::nowMillis, this::attempt);
     attempts.clear();
     reads.clear();
     deadlines.keySet().forEach(this::await);
@@ -135,7 +139,7 @@ final class SimulatedRouter {
     boolean mayWait =
         isNew
             && allowsWaits
-            && topics.canWait(request.relation())
+            && contract.canWait(request.relation())
             && run.setup.clients.isGenerated(request.row().get(0));
     long millis = mayWait ? WAITS_MILLIS.get(random.nextInt(WAITS_MILLIS.size())) : 0;
     if (millis > 0) {
@@ -168,7 +172,7 @@ final class SimulatedRouter {
 
   private void attempt(WaitScheduler<Fact>.Attempt attempt) {
     Fact request = attempt.waiters().getFirst();
-    Fact own = topics.isRead(request.relation()) ? inOwnSession(request) : request;
+    Fact own = contract.isRead(request.relation()) ? inOwnSession(request) : request;
     Fact sent =
         attempt.isLast()
             ? own
@@ -254,16 +258,16 @@ final class SimulatedRouter {
   }
 
   private void received(Shard shard, Message reply) {
-    if (reply.relation().equals(RouterProtocol.NOTIFICATION)) {
-      scheduler.received(shard.index(), reply.row());
-    } else if (RouterProtocol.isReply(reply.relation())
-        && !reply.relation().equals(RouterProtocol.NOT_YET)) {
-      courier.orElseThrow().received(shard.index(), reply.relation(), reply.row());
-    } else {
+    if (!RouterProtocol.isReply(reply.relation()) || reply.relation().equals(NOT_YET)) {
       answered(
           shard,
           new History.RequestId(reply.location(), reply.row().get(0)),
           new Fact(reply.relation(), reply.row()));
+      return;
+    }
+    switch (RouterProtocol.read(contract, reply.relation(), reply.row())) {
+      case Notification notification -> scheduler.received(shard.index(), notification);
+      case ToRouter other -> courier.orElseThrow().received(shard.index(), other);
     }
   }
 
@@ -276,12 +280,12 @@ final class SimulatedRouter {
             reads.remove(id);
             answer(read.request, merged);
           });
-    } else if (sent != null && !reply.relation().equals(RouterProtocol.NOT_YET)) {
+    } else if (sent != null && !reply.relation().equals(NOT_YET)) {
       sent.attempt().waiters().forEach(request -> answer(request, reply));
     } else if (sent != null && sent.request().row().get(2).equals(reply.row().get(1))) {
       attempts.remove(id);
       sent.attempt().mustWait();
-      if (!topics.isRead(sent.request().relation())) {
+      if (!contract.isRead(sent.request().relation())) {
         duplicates.put(id.client(), sent.request());
       }
     }
@@ -315,7 +319,7 @@ final class SimulatedRouter {
 
   /** Whether any request can wait. */
   boolean hasWaits() {
-    return program.requests().stream().map(Request::relation).anyMatch(topics::canWait);
+    return program.requests().stream().map(Request::relation).anyMatch(contract::canWait);
   }
 
   boolean isParked(Fact request) {

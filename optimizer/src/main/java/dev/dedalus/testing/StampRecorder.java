@@ -6,7 +6,7 @@ import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.testing.service.ServiceModel;
 import dev.dedalus.testing.service.Stamp;
 import dev.dedalus.value.Fact;
@@ -24,23 +24,20 @@ import java.util.stream.Stream;
 /** Collects the values of {@code now} and {@code revision} that the servers of a service use. */
 final class StampRecorder {
 
-  /** Has the row (client, id, now, revision) in the tick in which a server executes a command. */
-  static final String EXECUTED = "raft::executed";
-
-  /** Has the row (client, id, now) in the tick in which a server answers a read. */
-  static final String SERVED = "raft::served";
+  static final String EXECUTED = RaftSchema.EXECUTED.qualified();
+  static final String SERVED = RaftSchema.SERVED.qualified();
 
   private static final Set<String> WATCHED =
       Set.of(
           EXECUTED,
           RaftSchema.EXECUTES.qualified(),
-          "raft::withheld",
+          RaftSchema.WITHHELD.qualified(),
           RaftSchema.HANDLED.qualified(),
           RaftSchema.BURIES.qualified(),
           RaftSchema.CURRENT.qualified(),
           RaftSchema.LETTER_OF_ENTRY.qualified(),
           RaftSchema.LACKS_ROOM.qualified(),
-          "raft::now",
+          RaftSchema.NOW.qualified(),
           RaftSchema.REVISION.qualified(),
           Relation.ABANDONED);
 
@@ -100,7 +97,10 @@ final class StampRecorder {
       @Override
       public void tickEnded() {
         next.tickEnded();
-        if (Stream.of("raft::withheld", RaftSchema.LACKS_ROOM.qualified(), Relation.ABANDONED)
+        if (Stream.of(
+                RaftSchema.WITHHELD.qualified(),
+                RaftSchema.LACKS_ROOM.qualified(),
+                Relation.ABANDONED)
             .noneMatch(rows::containsKey)) {
           record(shard, node.logical(), rows);
         }
@@ -121,7 +121,7 @@ final class StampRecorder {
     Row none = Row.of(Value.of(0));
     Stamp stamp =
         new Stamp(
-            number(tick.getOrDefault("raft::now", none), 0),
+            number(tick.getOrDefault(RaftSchema.NOW.qualified(), none), 0),
             number(tick.getOrDefault(RaftSchema.REVISION.qualified(), none), 0));
     Optional<Fact> background =
         tick.entrySet().stream()

@@ -10,8 +10,8 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ObservedRelations;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.Handling;
 import dev.dedalus.trace.Derivation.Origin;
 import dev.dedalus.trace.NodeHistory.StepRows;
@@ -66,7 +66,7 @@ final class EventExplainer {
     this.program = placement.program();
     this.derivations = derivations;
     this.text = run.text();
-    this.routerChannels = RouterProtocol.channels(program);
+    this.routerChannels = ServiceContract.of(program).channels();
     this.everHeld = new EverHeldRows(program, run.entries());
   }
 

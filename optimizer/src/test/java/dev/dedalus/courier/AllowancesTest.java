@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.courier.Allowances.Pool;
+import dev.dedalus.semantics.contract.ToRouter.Receipt;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +40,7 @@ class AllowancesTest {
     Allowances.Reservation reservation = allowances.reserve(link, Pool.NEW_WORK, 500, 200);
     reports++;
     status(6, 6);
-    reservation.end(new Receipt(true, 1, 7));
+    reservation.end(new Receipt(1, true, 1, 7));
     status(6, 7);
     assertEquals(List.of(500L, 200L), reserved());
     reports++;
@@ -52,7 +52,7 @@ class AllowancesTest {
   @ParameterizedTest
   @CsvSource({"9, 20", "6, 6"})
   void afterATimeoutItCountsUntilItsEntriesAreAppliedOrOverwritten(long applied, long tail) {
-    allowances.reserve(link, Pool.NEW_WORK, 500, 200).end(Receipt.of(Optional.empty()));
+    allowances.reserve(link, Pool.NEW_WORK, 500, 200).end(ShardLink.LOST);
     status(5, 9);
     reports++;
     assertEquals(List.of(500L, 200L), reserved());

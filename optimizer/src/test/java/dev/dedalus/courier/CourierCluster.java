@@ -7,7 +7,8 @@ import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.history.WrongAnswerException;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
@@ -150,7 +151,7 @@ final class CourierCluster {
 
   private Courier courier(int router) {
     return new Courier(
-        servers.placement().program(),
+        ServiceContract.of(servers.placement().program()),
         shards(),
         new Courier.Rank(router, routers),
         (shard, server, channel, columns) ->
@@ -215,12 +216,10 @@ final class CourierCluster {
     Message reply = notice.reply();
     int session = (int) ((ClientValue) reply.location()).low();
     if (session < routers) {
-      couriers
-          .get(session)
-          .received(
-              notice.shard().index(),
-              reply.relation(),
-              incoming.apply(reply.relation(), reply.row()));
+      Courier courier = couriers.get(session);
+      Row row = incoming.apply(reply.relation(), reply.row());
+      courier.received(
+          notice.shard().index(), RouterProtocol.read(courier.contract(), reply.relation(), row));
     } else {
       notices.add(reply);
     }

@@ -5,7 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.contract.ToRouter;
+import dev.dedalus.semantics.contract.ToRouter.Revision5;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.stored.StoredPlans;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -29,7 +34,7 @@ class CourierTest {
   private long freeBytes = 1 << 30;
   private final Courier courier =
       new Courier(
-          PROGRAM,
+          ServiceContract.of(PROGRAM),
           SHARDS,
           Courier.Rank.ONLY,
           (_, _, channel, columns) -> sent.add(new Fact(channel, Row.of(columns))),
@@ -39,30 +44,24 @@ class CourierTest {
   @BeforeEach
   void becomeTheCourierOfTheFirstShard() {
     report(0);
-    assertEquals(SHARDS, take(RouterProtocol.COLLECT).size());
+    assertEquals(SHARDS, take(ToServer.CollectMail.class).size());
   }
 
   private void report(int shard) {
-    Value no = Value.of(false);
-    Value never = Value.of(Long.MAX_VALUE);
     courier.received(
         shard,
-        RouterProtocol.STATUS,
-        Row.of(
-            Value.of(1),
-            Value.of(0),
-            Value.of(shard == 0),
-            Value.of(1),
-            tuple(Value.of(0), never, no),
-            tuple(Value.of(0), no),
-            tuple(never, no)));
+        new Revision5.Status(
+            1,
+            0,
+            shard == 0,
+            1,
+            new ToRouter.Outbox(0, Long.MAX_VALUE, false),
+            new Revision5.DeadLetters(0, false),
+            new Revision5.Timers(Long.MAX_VALUE, false)));
   }
 
-  private static Value tuple(Value... elements) {
-    return new Value.TupleValue(List.of(elements));
-  }
-
-  private List<Row> take(String channel) {
+  private List<Row> take(Class<? extends ToServer> message) {
+    String channel = RouterProtocol.name(message);
     List<Row> rows =
         sent.stream().filter(one -> one.relation().equals(channel)).map(Fact::row).toList();
     sent.clear();
@@ -70,21 +69,17 @@ class CourierTest {
   }
 
   private void mail(int target, long number) {
-    Value letter =
-        tuple(
-            Value.of(number),
-            Value.of(source),
-            Value.of(courier.handlers().all().getFirst().tag()),
-            Value.BytesValue.wrap(new byte[MEBIBYTE]));
+    long tag = courier.contract().handlers().firstEntry().getKey();
+    Value.BytesValue fields = Value.BytesValue.wrap(new byte[MEBIBYTE]);
     courier.received(
-        0, RouterProtocol.MAIL, Row.of(Value.of(target), new Value.SetValue(List.of(letter))));
+        0,
+        new ToRouter.Mail(
+            target, List.of(new ToRouter.Letter(number, source, tag, fields, 0, "", 0))));
   }
 
   private void execute() {
-    courier.received(
-        1,
-        RouterProtocol.RECEIPT,
-        Row.of(take(RouterProtocol.DELIVER).getFirst().get(0), Value.of(true)));
+    long id = new Columns(take(ToServer.Deliver.class).getFirst().values()).number(0);
+    courier.received(1, new ToRouter.Receipt(id, true, 0, 0));
   }
 
   private void pass(long millis) {
@@ -95,16 +90,16 @@ class CourierTest {
   @Test
   void theBytesInFlightAreLimited() {
     IntStream.range(0, SHARDS).forEach(target -> mail(target, 1));
-    assertEquals(Deliveries.IN_FLIGHT_BYTES_MAX / MEBIBYTE, take(RouterProtocol.DELIVER).size());
+    assertEquals(Deliveries.IN_FLIGHT_BYTES_MAX / MEBIBYTE, take(ToServer.Deliver.class).size());
   }
 
   @Test
   void anUnansweredDeliveryIsCollectedAgainAndNotAcknowledged() {
     mail(1, 7);
     pass(ShardLink.REPLY_MILLIS_MAX);
-    assertEquals(List.of(), take(RouterProtocol.ACKNOWLEDGE));
+    assertEquals(List.of(), take(ToServer.Acknowledge.class));
     pass(Courier.PAUSE_MILLIS);
-    assertEquals("[(1, 0, 16, 0)]", take(RouterProtocol.COLLECT).toString());
+    assertEquals("[(1, 0, 16, 0)]", take(ToServer.CollectMail.class).toString());
   }
 
   @Test
@@ -120,7 +115,7 @@ class CourierTest {
     assertEquals(List.of(), sent);
     freeBytes = 1;
     pass(Courier.PAUSE_MILLIS);
-    assertEquals("[(1, 40, 32, 0)]", take(RouterProtocol.COLLECT).toString());
+    assertEquals("[(1, 40, 32, 0)]", take(ToServer.CollectMail.class).toString());
   }
 
   @Test
@@ -136,7 +131,7 @@ class CourierTest {
 
   @Test
   void aChannelWithoutRoomIsStalledUntilItsMessageIsExecuted() {
-    Handlers.Handler channel = courier.handlers().all().getFirst();
+    Handler channel = courier.contract().handlers().firstEntry().getValue();
     freeBytes = 1;
     pass(0);
     freeBytes = 0;
@@ -164,7 +159,7 @@ class CourierTest {
     assertEquals(List.of(), sent);
     courier.rest(false);
     pass(1);
-    assertEquals("[({(1, 7, 0)})]", take(RouterProtocol.ACKNOWLEDGE).toString());
+    assertEquals("[({(1, 7, 0)})]", take(ToServer.Acknowledge.class).toString());
   }
 
   @Test
@@ -175,6 +170,6 @@ class CourierTest {
     mail(1, 3);
     execute();
     pass(1);
-    assertEquals("[({(1, 3, 5)})]", take(RouterProtocol.ACKNOWLEDGE).toString());
+    assertEquals("[({(1, 3, 5)})]", take(ToServer.Acknowledge.class).toString());
   }
 }

@@ -10,6 +10,8 @@ import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.ProgramText;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.testing.Tested;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -39,10 +41,9 @@ class FlowControlSimulationTest {
   void theChannelsOfACycleShareAStage() {
     assertEquals(
         Map.of("page", 1, "relay", 2, "leaf", 3, "payroll", 1, "credit", 2, "rumor", 1),
-        new Handlers(FLOWS)
-            .all().stream()
-                .filter(one -> one.name().matches("page|relay|leaf|payroll|credit|rumor"))
-                .collect(Collectors.toMap(Handlers.Handler::name, Handlers.Handler::stage)));
+        ServiceContract.of(FLOWS).handlers().values().stream()
+            .filter(one -> one.name().matches("page|relay|leaf|payroll|credit|rumor"))
+            .collect(Collectors.toMap(Handler::name, Handler::stage)));
   }
 
   @Test

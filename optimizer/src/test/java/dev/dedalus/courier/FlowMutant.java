@@ -2,7 +2,9 @@ package dev.dedalus.courier;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToRouter;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
@@ -100,12 +102,12 @@ enum FlowMutant {
 
   Optional<List<Value>> sent(
       CourierCluster cluster, int shard, String channel, List<Value> columns) {
-    if (channel.equals(RouterProtocol.DELIVER)) {
+    if (channel.equals(RouterProtocol.name(ToServer.Deliver.class))) {
       return delivery(cluster, shard, columns);
     }
     boolean isDropped =
         this == ONLY_MULTIPLYING_ENTRIES_RESUME
-            && channel.equals(RouterProtocol.RESUME_PARKED)
+            && channel.equals(RouterProtocol.name(ToServer.ResumeParked.class))
             && new Columns(columns).tuples(1).stream().noneMatch(task -> task.flag(5));
     return Optional.of(columns).filter(_ -> !isDropped);
   }
@@ -121,7 +123,7 @@ enum FlowMutant {
       case NO_FLOW_CONTROL -> unlimited;
       case A_FULL_OUTBOX_HOLDS_THE_STREAM ->
           unlimited.filter(_ ->
-              !cluster.courierList().getFirst().handlers().get(first.number(2)).sends()
+              !cluster.courierList().getFirst().contract().handler(first.number(2)).sends()
                   || cluster.outboxBytes(shard) <= cluster.spaceBytes / 16);
       case EVERY_DELIVERY_NEEDS_CREDIT -> Optional.of(columns).filter(_ -> first.number(5) > 0);
       default -> Optional.of(columns);
@@ -130,7 +132,8 @@ enum FlowMutant {
 
   /** A courier that sees no parked messages never finds three quarters of the space in use. */
   Row received(String reply, Row row) {
-    if (this != MESSAGES_MAY_TAKE_ALL_THE_SPACE || !reply.equals(RouterProtocol.STATUS)) {
+    if (this != MESSAGES_MAY_TAKE_ALL_THE_SPACE
+        || !reply.equals(RouterProtocol.name(ToRouter.Status.class))) {
       return row;
     }
     Columns status = new Columns(row.values());

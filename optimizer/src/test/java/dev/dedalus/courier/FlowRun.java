@@ -4,7 +4,9 @@ import dev.dedalus.courier.FlowScenario.Repair;
 import dev.dedalus.courier.FlowScenario.Start;
 import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.history.WrongAnswerException;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToRouter;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.util.ArrayDeque;
@@ -55,7 +57,7 @@ final class FlowRun {
   }
 
   private Row withoutOldSenders(String reply, Row row) {
-    return reply.equals(RouterProtocol.MAIL)
+    return reply.equals(RouterProtocol.name(ToRouter.Mail.class))
         ? Row.of(
             row.get(0),
             FlowMutant.map(
@@ -140,8 +142,8 @@ final class FlowRun {
           "a stall leaves no room for writes");
     }
     Courier courier = cluster.courierList().getFirst();
-    List<Handlers.Handler> stalled =
-        courier.handlers().all().stream().filter(courier::isStalled).toList();
+    List<Handler> stalled =
+        courier.contract().handlers().values().stream().filter(courier::isStalled).toList();
     require(!stalled.isEmpty(), "the stall is not reported");
     switch (scenario.repair) {
       case MEMORY -> cluster.spaceBytes *= 8;
@@ -152,7 +154,7 @@ final class FlowRun {
     }
   }
 
-  private void purge(Courier courier, Handlers.Handler channel) {
+  private void purge(Courier courier, Handler channel) {
     long parked = courier.parked(channel);
     List<Purges.Result> results = new ArrayList<>();
     courier.purges().orElseThrow().start(channel, results::add);

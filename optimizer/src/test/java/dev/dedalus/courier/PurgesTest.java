@@ -2,6 +2,8 @@ package dev.dedalus.courier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.ToRouter.Receipt;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PurgesTest {
-  private static final Handlers.Handler CHANNEL = new Handlers.Handler(5, "c", false, 1, true);
+  private static final Handler CHANNEL = new Handler(5, "c", false, 1, true);
 
   private final List<Value> callIds = new ArrayList<>();
   private final List<Purges.Result> results = new ArrayList<>();
@@ -33,8 +35,7 @@ class PurgesTest {
   }
 
   private void receipt(long dropped) {
-    link.replied(
-        new Columns(List.of(callIds.getLast(), Value.of(true), Value.of(dropped), Value.of(1))));
+    link.replied(new Receipt(((Value.IntValue) callIds.getLast()).value(), true, dropped, 1));
   }
 
   @Test

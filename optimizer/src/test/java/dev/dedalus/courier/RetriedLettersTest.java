@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -55,7 +56,7 @@ class RetriedLettersTest {
         9,
         0,
         ServerLinks.ALL,
-        RouterProtocol.REVIEW,
+        RouterProtocol.name(ToServer.Review.class),
         List.of(Value.of(RETRY), numbers, Value.of(0), Value.of(false)));
     await(() -> letters().isEmpty());
     assertEquals(Value.of(12), cluster.rows(0, "trace").getFirst().get(1));

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -82,9 +84,9 @@ class TimerFlowTest {
     return cluster.courierList().getFirst();
   }
 
-  private Handlers.Handler jobs() {
-    return courier().handlers().all().stream()
-        .filter(Handlers.Handler::isTimer)
+  private Handler jobs() {
+    return courier().contract().handlers().values().stream()
+        .filter(Handler::isTimer)
         .findFirst()
         .orElseThrow();
   }
@@ -96,7 +98,7 @@ class TimerFlowTest {
         9,
         0,
         ServerLinks.ALL,
-        RouterProtocol.REVIEW,
+        RouterProtocol.name(ToServer.Review.class),
         List.of(Value.of(kind), numbers, Value.of(4_096), Value.of(true)));
     await("the reply to a review", () -> !cluster.notices.isEmpty());
   }

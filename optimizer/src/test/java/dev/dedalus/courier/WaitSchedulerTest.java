@@ -3,6 +3,9 @@ package dev.dedalus.courier;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.contract.ToRouter.Notification;
+import dev.dedalus.semantics.contract.ToRouter.TopicEvent;
 import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -20,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WaitSchedulerTest {
-  private static final Topics TOPICS =
-      new Topics(
+  private static final ServiceContract CONTRACT =
+      ServiceContract.of(
           Tested.program(
               """
               program p;
@@ -39,7 +42,7 @@ class WaitSchedulerTest {
   private long now;
   private long issue;
   private final WaitScheduler<Integer> scheduler =
-      new WaitScheduler<>(TOPICS, 1, (_, _, _, _) -> {}, () -> now, attempts::add);
+      new WaitScheduler<>(CONTRACT, 1, (_, _, _, _) -> {}, () -> now, attempts::add);
 
   @BeforeEach
   void subscribe() {
@@ -58,20 +61,12 @@ class WaitSchedulerTest {
   }
 
   private void publish(long topic, long time) {
-    Value news = new Value.TupleValue(List.of(Value.of(0), Value.of(topic), Value.of(time)));
     scheduler.received(
-        0,
-        Row.of(
-            Value.of(1),
-            Value.of(0),
-            Value.of(issue),
-            Value.of(++issue),
-            Value.of(0),
-            new Value.SetValue(List.of(news))));
+        0, new Notification(1, 0, issue, ++issue, 0, List.of(new TopicEvent(0, topic, time))));
   }
 
   private void write(int key) {
-    publish(TOPICS.of(request("take", key)).getLast(), -1);
+    publish(CONTRACT.topicsOf(request("take", key)).getLast(), -1);
   }
 
   private String tried() {
@@ -116,7 +111,7 @@ class WaitSchedulerTest {
   void theFutileAttemptOfAnotherRouterCountsUntilItsAlarm() {
     park(1, _ -> request("take", 1));
     write(1);
-    publish(TOPICS.of(request("take", 1)).getFirst(), 500);
+    publish(CONTRACT.topicsOf(request("take", 1)).getFirst(), 500);
     now = 499;
     assertEquals("", tried());
     now = 501;

@@ -8,7 +8,8 @@ import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.faults.RetryingClient;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -69,7 +70,7 @@ class ReleasesTest {
 
   private void release(int client, long low) {
     Value entry = new Value.TupleValue(List.of(new ClientValue(0, client), Value.of(low)));
-    tell(RouterProtocol.RELEASE, new Value.SetValue(List.of(entry)));
+    tell(RouterProtocol.name(ToServer.Release.class), new Value.SetValue(List.of(entry)));
   }
 
   private void passFifteenSeconds() {
@@ -126,13 +127,13 @@ class ReleasesTest {
     add(3, 2, 2, "");
     add(4, 2, 2, LARGE);
     stored();
-    tell(RouterProtocol.RECLAIM);
-    tell(RouterProtocol.RECLAIM);
+    tell(RouterProtocol.name(ToServer.Reclaim.class));
+    tell(RouterProtocol.name(ToServer.Reclaim.class));
     assertEquals(List.of("1/1", "2/1", "2/2", "3/2", "4/2"), stored());
 
     passFifteenSeconds();
     add(4, 3, 3, LARGE);
-    tell(RouterProtocol.RECLAIM);
+    tell(RouterProtocol.name(ToServer.Reclaim.class));
 
     assertEquals(List.of("1/1", "3/2", "4/3"), stored(), "a key, a small reply, a live session");
     assertTrue(add(2, 1, 1, LARGE).contains("answer-freed"));
@@ -145,13 +146,13 @@ class ReleasesTest {
       add(client, 2, 2, "");
     }
     stored();
-    tell(RouterProtocol.RECLAIM);
+    tell(RouterProtocol.name(ToServer.Reclaim.class));
     passFifteenSeconds();
-    tell(RouterProtocol.RECLAIM);
+    tell(RouterProtocol.name(ToServer.Reclaim.class));
     assertEquals(5, stored().size());
-    tell(RouterProtocol.RECLAIM);
+    tell(RouterProtocol.name(ToServer.Reclaim.class));
     assertEquals(2, stored().size());
-    tell(RouterProtocol.RECLAIM);
+    tell(RouterProtocol.name(ToServer.Reclaim.class));
     assertEquals(2, stored().size(), "the rest is below the threshold");
   }
 }

@@ -16,7 +16,8 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToRouter;
 import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.value.Fact;
@@ -142,7 +143,7 @@ final class RequestTrace {
                 true);
           } else {
             entry.replied(
-                reply.relation().equals(RouterProtocol.NOT_YET)
+                reply.relation().equals(RouterProtocol.name(ToRouter.NotYet.class))
                     ? "waits"
                     : text(relation, reply.row(), 0),
                 false);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
-import dev.dedalus.courier.Handlers;
+import dev.dedalus.semantics.contract.ServiceContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,8 @@ class ReleasedWorkflowIT {
     requireCompletion("--data", unpack().toString(), FILES.resolve("relay.yaml").toString());
 
     assertTrue(
-        new Handlers(PlanFile.read(work.resolve("data/plan.json")).program()).hasFlowControl());
+        ServiceContract.of(PlanFile.read(work.resolve("data/plan.json")).program())
+            .hasFlowControl());
   }
 
   @Test

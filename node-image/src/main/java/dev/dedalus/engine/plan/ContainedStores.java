@@ -5,6 +5,7 @@ import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.evaluate.ir.PlainItem;
 import dev.dedalus.evaluate.ir.PlainRule;
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.semantics.Relation;
 import java.util.List;
 import java.util.OptionalInt;
@@ -89,13 +90,13 @@ public final class ContainedStores {
 
   /** Returns the store that marks a transaction that commits. There must be {@link #sends}. */
   public int commits() {
-    return given.store(Containment.COMMITS).orElseThrow();
+    return given.store(RaftSchema.COMMITS.qualified()).orElseThrow();
   }
 
   /** Returns the store that marks a delivery or a firing, if their messages need a guard. */
   public OptionalInt guardedBackground() {
     return given.containment().guardsSends()
-        ? OptionalInt.of(given.store(Containment.BACKGROUND).orElseThrow())
+        ? OptionalInt.of(given.store(RaftSchema.HANDLES.qualified()).orElseThrow())
         : OptionalInt.empty();
   }
 

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestException;
-import dev.dedalus.courier.Handlers;
 import dev.dedalus.courier.Purges;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.service.DeadLetters;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.RouterProtocol;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -101,9 +101,8 @@ record DeadLetterApi(DeadLetters letters, HttpExchange exchange) {
     return new DeadLetters.Filter(name, parameter(uri, "key"));
   }
 
-  private Handlers.Handler handler(String parameter, String name, boolean isTimer)
-      throws ProblemException {
-    List<Handlers.Handler> known =
+  private Handler handler(String parameter, String name, boolean isTimer) throws ProblemException {
+    List<Handler> known =
         letters.handlers().stream().filter(one -> one.isTimer() == isTimer).toList();
     return known.stream()
         .filter(one -> one.name().equals(name))
@@ -115,7 +114,7 @@ record DeadLetterApi(DeadLetters letters, HttpExchange exchange) {
                     "expected one of the service's %s: %s"
                         .formatted(
                             isTimer ? "tables of timers" : "channels",
-                            known.stream().map(Handlers.Handler::name).toList()))));
+                            known.stream().map(Handler::name).toList()))));
   }
 
   private static DeadLetters.Id after(QueryStringDecoder uri) throws ProblemException {

@@ -6,14 +6,14 @@ import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.Opened;
 import dev.dedalus.client.ReplyForm;
 import dev.dedalus.client.RequestForm;
-import dev.dedalus.courier.Topics;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplyRows;
 import dev.dedalus.semantics.Request;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.transport.deployment.DeploymentId;
 import dev.dedalus.value.DeclaredType;
@@ -53,7 +53,7 @@ public final class ProgramCatalogue {
     for (Relation relation : program.globals().values()) {
       if (relation.kind() == Relation.Kind.REPLY
           && !RejectReply.is(program, relation.name())
-          && !RouterProtocol.isReply(program, relation.name())) {
+          && !(RouterProtocol.isReply(relation.name()) && ServiceContract.isService(program))) {
         replies.add(
             new ReplyForm(
                 relation.name(),
@@ -83,8 +83,8 @@ public final class ProgramCatalogue {
 
   /** Returns the details of the requests and replies that have any, by name. */
   public static Map<String, FieldDetails> details(CheckedProgram program) {
-    boolean isService = RouterProtocol.isService(program);
-    Topics topics = new Topics(program);
+    boolean isService = ServiceContract.isService(program);
+    ServiceContract contract = ServiceContract.of(program);
     DeclaredTypes types = new DeclaredTypes(program.source().declarations());
     Map<String, FieldDetails> details = new HashMap<>();
     for (Declaration.Request request : program.source().declarations(Declaration.Request.class)) {
@@ -93,7 +93,7 @@ public final class ProgramCatalogue {
           new FieldDetails(
               types.structured(request.columns()),
               program.request(request.name()).defaults(),
-              topics.canWait(request.name()),
+              contract.canWait(request.name()),
               request.shardedBy().map(Declaration.ColumnName::name),
               isService,
               FieldDetails.OK));

@@ -11,7 +11,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.Request.Target;
-import dev.dedalus.semantics.StoredAnswers;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.value.Row;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ public record RequestType(
       boolean isConsumer =
           request.exemptFromQuota()
               && (answerSize != AnswerSize.VARIABLE
-                  || StoredAnswers.excludeReads(placement.program(), request.component()));
+                  || ServiceContract.isService(placement.program()));
       entries.add(
           new RequestType(
               number,

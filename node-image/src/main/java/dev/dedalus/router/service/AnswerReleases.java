@@ -3,9 +3,9 @@ package dev.dedalus.router.service;
 import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.quota.ShardCredit;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.ToServer;
+import dev.dedalus.semantics.contract.ToServer.SessionLow;
 import dev.dedalus.transport.AnswerCredit.Priority;
-import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,28 +47,28 @@ final class AnswerReleases {
   void advance(long nowMillis) {
     if (!pending.isEmpty()) {
       // Any router takes a release, so it does not know which shards the session has used.
-      List<Value> columns = List.of(takePending());
+      ToServer release = takePending();
       for (int shard = 0; shard < shards; shard++) {
-        links.send(shard, ServerLinks.ALL, RouterProtocol.RELEASE, columns);
+        links.send(shard, ServerLinks.ALL, release);
       }
     }
     if (nowMillis >= nextReclaimMillis) {
       nextReclaimMillis = nowMillis + RECLAIM_MILLIS;
       for (int shard = 0; shard < shards; shard++) {
         if (isShortOfSpace(credit.shard(shard))) {
-          links.send(shard, ServerLinks.ALL, RouterProtocol.RECLAIM, List.of());
+          links.send(shard, ServerLinks.ALL, new ToServer.Reclaim());
         }
       }
     }
   }
 
-  private Value takePending() {
-    List<Value> lows = new ArrayList<>();
+  private ToServer takePending() {
+    List<SessionLow> lows = new ArrayList<>();
     while (!pending.isEmpty() && lows.size() < MESSAGE_SESSIONS_MAX) {
       Map.Entry<ClientValue, Long> next = pending.pollFirstEntry();
-      lows.add(new Value.TupleValue(List.of(next.getKey(), Value.of(next.getValue()))));
+      lows.add(new SessionLow(next.getKey(), next.getValue()));
     }
-    return new Value.SetValue(lows);
+    return new ToServer.Release(lows);
   }
 
   /** No request of a service has a lower priority than {@link Priority#MEDIUM}. */

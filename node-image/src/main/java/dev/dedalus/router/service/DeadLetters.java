@@ -3,10 +3,8 @@ package dev.dedalus.router.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestException;
-import dev.dedalus.courier.Columns;
 import dev.dedalus.courier.Courier;
 import dev.dedalus.courier.Courier.RetryAllowance;
-import dev.dedalus.courier.Handlers;
 import dev.dedalus.courier.Purges;
 import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.encoding.CanonicalValues;
@@ -17,11 +15,13 @@ import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.DeclaredTypes;
-import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.TableMigration;
+import dev.dedalus.semantics.contract.Handler;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToRouter;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.value.DeclaredType;
-import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ public final class DeadLetters {
   private final ServerChannels channels;
   private final Courier courier;
   private final Map<Long, Layout> layouts = new HashMap<>();
-  private final Map<ClientValue, CompletableFuture<List<Columns>>> open = new HashMap<>();
+  private final Map<ClientValue, CompletableFuture<List<ToRouter.Letter>>> open = new HashMap<>();
   private final int shards;
 
   /** An operation, with its kind in {@code lib/raft/background.ded}. */
@@ -136,13 +136,10 @@ public final class DeadLetters {
     this.channels = channels;
     this.courier = courier;
     this.shards = placement.shards();
-    courier
-        .handlers()
-        .all()
-        .forEach(one -> layouts.put(one.tag(), layout(placement.program(), one)));
+    handlers().forEach(one -> layouts.put(one.tag(), layout(placement.program(), one)));
   }
 
-  private static Layout layout(CheckedProgram program, Handlers.Handler handler) {
+  private static Layout layout(CheckedProgram program, Handler handler) {
     String component = program.components().getFirst().name();
     String name = RouterProtocol.LETTERS + handler.name();
     Declaration.Table table =
@@ -170,8 +167,8 @@ public final class DeadLetters {
   }
 
   /** Returns the channels and the tables of timers. */
-  public List<Handlers.Handler> handlers() {
-    return courier.handlers().all();
+  public List<Handler> handlers() {
+    return List.copyOf(courier.contract().handlers().values());
   }
 
   /**
@@ -258,7 +255,7 @@ public final class DeadLetters {
         return CompletableFuture.completedFuture(
             page.stream().map(Letter::id).reduce((_, later) -> later));
       }
-      List<Id> batch = courier.handlers().hasFlowControl() ? selected : selected.subList(0, 1);
+      List<Id> batch = courier.contract().hasFlowControl() ? selected : selected.subList(0, 1);
       List<Long> numbers = batch.stream().map(Id::number).toList();
       return review(new Review(shard(batch.getFirst()), action, numbers, RetryAllowance.NONE))
           .thenApply(_ -> {
@@ -269,7 +266,7 @@ public final class DeadLetters {
   }
 
   /** Drops the parked messages of a channel. Fails with a {@link RequestException}. */
-  public CompletableFuture<Purges.Result> dropParked(Handlers.Handler channel) {
+  public CompletableFuture<Purges.Result> dropParked(Handler channel) {
     Optional<Purges> purges = courier.purges();
     if (purges.isEmpty()) {
       return CompletableFuture.failedFuture(
@@ -300,31 +297,25 @@ public final class DeadLetters {
       return CompletableFuture.failedFuture(busy());
     }
     ClientValue session = numbers.draw();
-    CompletableFuture<List<Columns>> mail = new CompletableFuture<>();
+    CompletableFuture<List<ToRouter.Letter>> mail = new CompletableFuture<>();
     open.put(session, mail);
     send(session, review, 0);
     return mail.thenApply(
         letters -> letters.stream().map(one -> letter(review.shard(), one)).toList());
   }
 
-  private List<Value> columns(Review review) {
-    Value kind = Value.of(review.action().kind);
-    List<Value> letters = review.numbers().stream().<Value>map(Value::of).toList();
-    return courier.handlers().hasFlowControl()
-        ? List.of(
-            kind,
-            new Value.SetValue(letters),
-            Value.of(review.allowance().bytes()),
-            Value.of(review.allowance().mayMultiply()))
-        : List.of(kind, letters.getFirst());
+  private ToServer message(Review review) {
+    int kind = review.action().kind;
+    RetryAllowance allowance = review.allowance();
+    return courier.contract().hasFlowControl()
+        ? new ToServer.Review(kind, review.numbers(), allowance.bytes(), allowance.mayMultiply())
+        : new ToServer.Revision5.Review(kind, review.numbers().getFirst());
   }
 
   private void send(ClientValue session, Review review, int attempt) {
-    CompletableFuture<List<Columns>> mail = open.get(session);
+    CompletableFuture<List<ToRouter.Letter>> mail = open.get(session);
     if (mail != null && attempt < ATTEMPTS_MAX) {
-      channels
-          .of(session)
-          .send(review.shard(), ServerLinks.ALL, RouterProtocol.REVIEW, columns(review));
+      channels.of(session).send(review.shard(), ServerLinks.ALL, message(review));
       path.schedule(RESEND_MILLIS, () -> send(session, review, attempt + 1));
     } else if (mail != null) {
       open.remove(session);
@@ -335,25 +326,25 @@ public final class DeadLetters {
     }
   }
 
-  void received(ClientValue session, Row mail) {
-    Optional.ofNullable(open.remove(session))
-        .ifPresent(future -> future.complete(new Columns(mail.values()).tuples(1)));
+  void received(ClientValue session, ToRouter.Mail mail) {
+    Optional.ofNullable(open.remove(session)).ifPresent(future -> future.complete(mail.letters()));
   }
 
-  private Letter letter(int shard, Columns stored) {
-    Handlers.Handler handler = courier.handlers().get(stored.number(2));
+  private Letter letter(int shard, ToRouter.Letter stored) {
+    Handler handler = courier.contract().handler(stored.tag());
     Layout layout = Objects.requireNonNull(layouts.get(handler.tag()));
     Value values =
-        CanonicalValues.decode(stored.bytes(3), layout.fields().stored(), _ -> true).orElseThrow();
+        CanonicalValues.decode(stored.fields().array(), layout.fields().stored(), _ -> true)
+            .orElseThrow();
     JsonNode fields = JsonValues.write(values, layout.fields());
     JsonNode key = fields.path(layout.key());
     return new Letter(
-        new Id(shard * Shard.COUNT_MAX / shards, stored.number(0)),
+        new Id(shard * Shard.COUNT_MAX / shards, stored.number()),
         handler.isTimer(),
         handler.name(),
         key.isTextual() ? key.asText() : key.toString(),
         fields,
-        stored.number(4),
-        stored.text(5));
+        stored.time(),
+        stored.error());
   }
 }

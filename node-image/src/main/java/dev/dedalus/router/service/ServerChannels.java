@@ -23,8 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Encodes the messages of the {@link dev.dedalus.semantics.RouterProtocol}, and drops those that
- * cannot leave now.
+ * Encodes a router's messages to the servers of a service, and drops those that cannot leave now.
  */
 final class ServerChannels {
   private static final int ROW_BYTES_KEPT = 64 * 1024;

@@ -2,12 +2,10 @@ package dev.dedalus.router.service;
 
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
-import dev.dedalus.courier.Columns;
 import dev.dedalus.courier.Courier;
 import dev.dedalus.courier.Low;
 import dev.dedalus.courier.ReplyMerger;
 import dev.dedalus.courier.ShardStatus;
-import dev.dedalus.courier.Topics;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.placement.Placement;
@@ -22,15 +20,17 @@ import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.contract.ToRouter;
+import dev.dedalus.semantics.contract.ToRouter.Notification;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ public final class ServiceSink implements RequestSink {
   private final Optional<Courier> courier;
   private final Optional<DeadLetters> deadLetters;
   private final Map<String, Declaration.Reply> replies;
-  private final Set<String> senders = new HashSet<>();
+  private final ServiceContract contract;
   private final BitSet spanning = new BitSet();
   private final int shards;
   private @Nullable Session reads;
@@ -77,6 +77,7 @@ public final class ServiceSink implements RequestSink {
       CreditLedger credit,
       FlushPass pass) {
     CheckedProgram program = placement.program();
+    this.contract = ServiceContract.of(program);
     this.next = next;
     this.path = path;
     this.credit = credit;
@@ -85,22 +86,18 @@ public final class ServiceSink implements RequestSink {
     this.self = numbers.draw();
 
     this.replies = ReplyMerger.declarations(program);
-    this.waiting =
-        new WaitingRequests(new Topics(program), path, numbers, this, channels.of(self), pass);
+    this.waiting = new WaitingRequests(contract, path, numbers, this, channels.of(self), pass);
     this.releases =
-        Optional.of(RouterProtocol.RELEASE)
-            .filter(RouterProtocol.channels(program)::contains)
-            .filter(channel -> program.globals().containsKey(channel))
+        Optional.of(RouterProtocol.name(ToServer.Release.class))
+            .filter(contract.channels()::contains)
             .map(_ -> new AnswerReleases(channels.of(self), credit, shards));
     this.courier =
-        Optional.of(program)
-            .filter(Courier::isNeededBy)
+        Optional.of(contract)
+            .filter(ServiceContract::needsCourier)
             .map(_ ->
                 new Courier(
-                    program, shards, numbers.rank(), channels.of(self), credit, path::nowMillis));
+                    contract, shards, numbers.rank(), channels.of(self), credit, path::nowMillis));
     this.deadLetters = courier.map(one -> new DeadLetters(placement, path, numbers, channels, one));
-    RouterProtocol.facts(program, RouterProtocol.SENDER)
-        .forEach(row -> senders.add(new Columns(row.values()).text(0)));
     for (int number = 0; number < program.requests().size(); number++) {
       spanning.set(
           number, ReplyMerger.isNeededBy(program, program.requests().get(number).relation()));
@@ -143,7 +140,7 @@ public final class ServiceSink implements RequestSink {
           .start();
       return true;
     }
-    if (!isCongested || !senders.contains(entry.form().name()) || path.isCuttingOver()) {
+    if (!isCongested || !contract.senders().contains(entry.form().name()) || path.isCuttingOver()) {
       return false;
     }
     if (exceededQuota.isPresent() && !entry.request().exemptFromQuota()) {
@@ -198,16 +195,15 @@ public final class ServiceSink implements RequestSink {
 
   /** Handles a reply of the {@link RouterProtocol} from the node with this name. */
   public void received(String from, int shard, ClientValue session, String reply, Row row) {
-    if (reply.equals(RouterProtocol.NOT_YET)) {
-      Columns notice = new Columns(row.values());
-      Low.WaitAttempt attempt = Low.WaitAttempt.decode(notice.number(1));
-      path.withheld(from, shard, session, notice.number(0), attempt);
-    } else if (!session.equals(self)) {
-      deadLetters.ifPresent(letters -> letters.received(session, row));
-    } else if (reply.equals(RouterProtocol.NOTIFICATION)) {
-      waiting.received(shard, row);
-    } else {
-      activeCourier().received(shard, reply, row);
+    switch (RouterProtocol.read(contract, reply, row)) {
+      case ToRouter.NotYet(long id, long low) ->
+          path.withheld(from, shard, session, id, Low.WaitAttempt.decode(low));
+      case ToRouter.Mail mail when !session.equals(self) ->
+          deadLetters.ifPresent(letters -> letters.received(session, mail));
+      // Only a review has a session of its own. Other sessions ended with an earlier process.
+      case ToRouter _ when !session.equals(self) -> {}
+      case Notification notification -> waiting.received(shard, notification);
+      case ToRouter other -> activeCourier().received(shard, other);
     }
   }
 

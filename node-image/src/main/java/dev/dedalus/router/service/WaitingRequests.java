@@ -4,7 +4,6 @@ import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.Low;
 import dev.dedalus.courier.ServerLinks;
-import dev.dedalus.courier.Topics;
 import dev.dedalus.courier.WaitScheduler;
 import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.WireInput;
@@ -18,8 +17,9 @@ import dev.dedalus.router.request.Retirable;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
 import dev.dedalus.router.request.TimerWheel;
+import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.contract.ToRouter.Notification;
 import dev.dedalus.value.Fact;
-import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.ArrayDeque;
@@ -68,7 +68,7 @@ public final class WaitingRequests {
   private final FlushPass pass;
   private final WaitScheduler<Request> scheduler;
   private final FlushPass.Flushable dispatch;
-  private final Topics topics;
+  private final ServiceContract contract;
   private final Set<Request> requests = new LinkedHashSet<>();
 
   /** The sessions of clients. One can repeat a request while its earlier connection still waits. */
@@ -124,20 +124,20 @@ public final class WaitingRequests {
   }
 
   WaitingRequests(
-      Topics topics,
+      ServiceContract contract,
       RequestPath path,
       SessionNumbers numbers,
       RequestSink sink,
       ServerLinks links,
       FlushPass pass) {
-    this.topics = topics;
+    this.contract = contract;
     this.path = path;
     this.numbers = numbers;
     this.sink = sink;
     this.pass = pass;
     this.scheduler =
         new WaitScheduler<>(
-            topics, path.counters().shards.size(), links, path::nowMillis, this::send);
+            contract, path.counters().shards.size(), links, path::nowMillis, this::send);
     this.dispatch = scheduler::dispatch;
     // Several routers can hold the same request.
     this.lastAttempt = numbers.draw().low() >>> 4;
@@ -221,7 +221,7 @@ public final class WaitingRequests {
     // A late reply to an earlier attempt would be too old for the waiters that have joined a read
     // since.
     ClientValue session =
-        topics.isRead(request.entry.form().name()) ? numbers.draw() : request.session;
+        contract.isRead(request.entry.form().name()) ? numbers.draw() : request.session;
     long id = session.equals(request.session) ? request.submission.id() : ++lastId;
     long timeoutMillis =
         Math.max(
@@ -241,7 +241,7 @@ public final class WaitingRequests {
     } else if (answer instanceof Answer.Refused refused && shouldRetry(attempt, refused.reason())) {
       attempt.failed();
       sent.isUncertain |=
-          refused.reason().mayHaveTakenEffect() && !topics.isRead(sent.entry.form().name());
+          refused.reason().mayHaveTakenEffect() && !contract.isRead(sent.entry.form().name());
       if (path.nowMillis() >= sent.endMillis || sink.isStopping()) {
         end(sent, UNANSWERED);
       }
@@ -284,7 +284,7 @@ public final class WaitingRequests {
   }
 
   private boolean canBeRepeated(Request request) {
-    return !request.isBorrowed && !topics.isRead(request.entry.form().name());
+    return !request.isBorrowed && !contract.isRead(request.entry.form().name());
   }
 
   /** Sets the receiver of each command whose wait ends here. */
@@ -318,7 +318,7 @@ public final class WaitingRequests {
     return Stream.ofNullable(bySession.get(session)).flatMap(SequencedSet::stream);
   }
 
-  void received(int shard, Row notification) {
+  void received(int shard, Notification notification) {
     scheduler.received(shard, notification);
     pass.add(dispatch);
   }

@@ -6,7 +6,7 @@ import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
-import dev.dedalus.semantics.replicated.ExpansionProof;
+import dev.dedalus.semantics.contract.ServiceContract;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class CandidateEdits {
     if (start.changes().isEmpty()) {
       found.addAll(ShardKeys.candidates(start));
     }
-    if (!ExpansionProof.isExpansion(start.program())) {
+    if (!ServiceContract.isService(start.program())) {
       found.addAll(MoreInstances.of(start, component));
     }
     return found;
@@ -59,7 +59,7 @@ public final class CandidateEdits {
       return List.of();
     }
     // Only shards can divide generated rules, or a node that reports its readiness.
-    if (ExpansionProof.isExpansion(start.program())
+    if (ServiceContract.isService(start.program())
         || start.program().component(component).ready().isPresent()) {
       return List.of();
     }

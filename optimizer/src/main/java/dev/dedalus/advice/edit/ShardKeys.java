@@ -2,7 +2,7 @@ package dev.dedalus.advice.edit;
 
 import dev.dedalus.advice.source.TableCopy;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.replicated.ExpansionProof;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.Declaration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -55,7 +55,7 @@ final class ShardKeys {
   }
 
   private static Stream<KeyCandidate> fields(CheckedProgram program) {
-    return program.sharding().isDeclared() || ExpansionProof.isExpansion(program)
+    return program.sharding().isDeclared() || ServiceContract.isService(program)
         ? Stream.empty()
         : KeyCandidate.of(new ValueFlow(program)).stream().filter(KeyCandidate::isField);
   }

@@ -7,7 +7,8 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
@@ -203,7 +204,7 @@ public final class ShardedNetwork {
     List<Message> sent = member.network.replies();
     for (; member.collectedReplies < sent.size(); member.collectedReplies++) {
       Message reply = sent.get(member.collectedReplies);
-      if (RouterProtocol.isReply(program, reply.relation())
+      if ((RouterProtocol.isReply(reply.relation()) && ServiceContract.isService(program))
           || (reply.location() instanceof ClientValue session && session.high() == ROUTER)) {
         notices.add(new Notice(member.shard, reply));
       } else if (member.shard.count() == 1 || answersOwnRequest(member.shard, reply)) {

@@ -10,7 +10,7 @@ import dev.dedalus.plan.search.GoalBounds;
 import dev.dedalus.plan.search.PlanningProblem;
 import dev.dedalus.plan.search.ShardCostModel;
 import dev.dedalus.plan.search.ThroughputPredictor;
-import dev.dedalus.semantics.replicated.ExpansionProof;
+import dev.dedalus.semantics.contract.ServiceContract;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -56,7 +56,7 @@ public record CostedPlacement(
    * component are listed only if requests use them.
    */
   public List<Route> routes() {
-    boolean isExpansion = ExpansionProof.isExpansion(placement.program());
+    boolean isExpansion = ServiceContract.isService(placement.program());
     return Routes.of(placement).stream()
         .filter(route -> !isExpansion || !route.from().equals(route.to()) || messages(route) > 0)
         .toList();

@@ -3,7 +3,7 @@ package dev.dedalus.plan.explain;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.replicated.ExpansionProof;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.semantics.replicated.ShardKeySearch;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +36,7 @@ public final class ShardNotes {
     if (placement.program().sharding().isDeclared()) {
       notes.add("The program declares `sharded by`, but this plan has a single shard.");
       notes.add("The planner adds shards when the goals allow enough pods to gain from them.");
-      if (!ExpansionProof.isExpansion(placement.program())) {
+      if (!ServiceContract.isService(placement.program())) {
         notes.add(
             "Outside the library, an unproved declaration also needs spec.plan.assumeIndependentKeys.");
       }
@@ -46,7 +46,7 @@ public final class ShardNotes {
 
   /** Returns why a program with {@code sharded by} may run as several shards. */
   public static String basis(CheckedProgram program) {
-    return ExpansionProof.isExpansion(program) ? PROVED : DECLARATION;
+    return ServiceContract.isService(program) ? PROVED : DECLARATION;
   }
 
   /** Says whether a replicated component can be sharded; empty for any other program. */

@@ -13,7 +13,7 @@ import dev.dedalus.plan.candidates.Relays;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.ShardPartitioning;
 import dev.dedalus.rewrite.ShardingRewrite;
-import dev.dedalus.semantics.replicated.ExpansionProof;
+import dev.dedalus.semantics.contract.ServiceContract;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -170,7 +170,7 @@ public final class LimitDiagnosis {
             || goals.disabled().contains(ShardPartitioning.NAME))) {
       return "A rewrite that adds or distributes shards is disabled.";
     }
-    if (ExpansionProof.isExpansion(plan.program()) && !plan.program().sharding().isDeclared()) {
+    if (ServiceContract.isService(plan.program()) && !plan.program().sharding().isDeclared()) {
       return "A replicated component can use more pods only if it declares `sharded by`.";
     }
     List<String> whole =

@@ -17,7 +17,7 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.replicated.ExpansionProof;
+import dev.dedalus.semantics.contract.ServiceContract;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -91,7 +91,7 @@ public record PlanningProblem(
    * only concern generated rules, which one log ties together.
    */
   boolean rewritesRules() {
-    return !ExpansionProof.isExpansion(program);
+    return !ServiceContract.isService(program);
   }
 
   /** Returns the steps that every plan needs: none, or the sharding of the stored data. */

@@ -10,10 +10,10 @@ import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.RowRules;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.StrictMatcher;
+import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.semantics.notation.Notation;
 import dev.dedalus.semantics.replicated.CollectedReplies;
 import dev.dedalus.semantics.replicated.Expansion;
-import dev.dedalus.semantics.replicated.ExpansionProof;
 import dev.dedalus.semantics.replicated.FailureRules;
 import dev.dedalus.semantics.replicated.MergeProof;
 import dev.dedalus.semantics.replicated.OneNodeForm;
@@ -143,7 +143,7 @@ public final class Checker {
 
   /** The rules of an expansion detect overflows themselves, and need the wrapped sums for that. */
   private static CheckedProgram withArithmetic(CheckedProgram program) {
-    return ExpansionProof.isExpansion(program) ? program : program.with(ArithmeticMode.CHECKED);
+    return ServiceContract.isService(program) ? program : program.with(ArithmeticMode.CHECKED);
   }
 
   private static Diagnostic asWritten(Diagnostic found) {

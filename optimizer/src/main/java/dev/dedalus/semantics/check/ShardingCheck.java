@@ -2,7 +2,8 @@ package dev.dedalus.semantics.check;
 
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToServer;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
@@ -172,7 +173,7 @@ final class ShardingCheck {
    * several types.
    */
   private boolean hasMessages() {
-    return program.globals().containsKey(RouterProtocol.DELIVER)
+    return program.globals().containsKey(RouterProtocol.name(ToServer.Deliver.class))
         || requests.stream().anyMatch(one -> one.handling().kind() == Handling.Kind.MESSAGE);
   }
 

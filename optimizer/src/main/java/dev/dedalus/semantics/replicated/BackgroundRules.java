@@ -20,7 +20,12 @@ import static dev.dedalus.syntax.BodyItem.Comparator.LESS;
 import static dev.dedalus.syntax.BodyItem.Comparator.NOT_EQUAL;
 
 import dev.dedalus.semantics.ReplicatedService;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToRouter.Mail;
+import dev.dedalus.semantics.contract.ToRouter.ParkedPage;
+import dev.dedalus.semantics.contract.ToRouter.Receipt;
+import dev.dedalus.semantics.contract.ToRouter.Status;
+import dev.dedalus.semantics.contract.ToRouter.TimerDue;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Span;
@@ -28,6 +33,7 @@ import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * Connects a channel or a table of timers to {@code lib/raft/background.ded} and the files that it
@@ -84,7 +90,8 @@ final class BackgroundRules {
     // The library reads these relations even if this service has no rows for them.
     out.fact(atom(RouterProtocol.SENDER, Trees.text(""), -1));
     out.declare(raft("posts"));
-    CourierReplies.declare(out);
+    Stream.of(Status.class, TimerDue.class, Mail.class, Receipt.class, ParkedPage.class)
+        .forEach(out::reply);
   }
 
   private BodyItem.Literal own(String role, Object... columns) {

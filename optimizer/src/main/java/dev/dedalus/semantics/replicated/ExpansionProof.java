@@ -45,18 +45,7 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
     faults = List.copyOf(faults);
   }
 
-  /** Whether a program is an expansion, even if it was read from a plan and has no source. */
-  public static boolean isExpansion(CheckedProgram program) {
-    return program.components().size() == 1
-        && program.requests().stream()
-            .anyMatch(request ->
-                Stream.of(Copy.values())
-                    .map(copy -> copy.event(request.relation()))
-                    .anyMatch(
-                        name -> program.components().getFirst().relations().containsKey(name)));
-  }
-
-  /** Runs the proof on a program that {@link #isExpansion} and declares {@code sharded by}. */
+  /** Runs the proof on the expansion of a service that declares {@code sharded by}. */
   public static ExpansionProof of(CheckedProgram program) {
     return new Prover(program).run();
   }

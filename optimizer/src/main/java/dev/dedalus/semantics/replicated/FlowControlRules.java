@@ -14,7 +14,7 @@ import static dev.dedalus.syntax.Term.Operator.ADD;
 import static dev.dedalus.syntax.Term.Operator.SUBTRACT;
 
 import dev.dedalus.semantics.ReplicatedService;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Span;

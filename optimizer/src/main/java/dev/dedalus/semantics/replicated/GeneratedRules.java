@@ -5,6 +5,9 @@ import static dev.dedalus.semantics.replicated.Trees.raft;
 
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
+import dev.dedalus.semantics.contract.RecordRows;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToRouter;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Rule;
@@ -66,12 +69,13 @@ final class GeneratedRules {
   }
 
   /** Declares a reply that only routers receive. */
-  void reply(String name, Type... types) {
+  void reply(Class<? extends ToRouter> message) {
+    List<Type> types = RecordRows.types(message);
     List<Relation.Column> columns =
-        IntStream.range(0, types.length)
-            .mapToObj(i -> new Relation.Column("x" + (i + 1), types[i]))
+        IntStream.range(0, types.size())
+            .mapToObj(i -> new Relation.Column("x" + (i + 1), types.get(i)))
             .toList();
-    global(new Declaration.Reply(name, declared(columns), List.of(), span));
+    global(new Declaration.Reply(RouterProtocol.name(message), declared(columns), List.of(), span));
   }
 
   /** Declares a pure function. */

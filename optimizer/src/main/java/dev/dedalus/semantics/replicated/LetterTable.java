@@ -2,7 +2,7 @@ package dev.dedalus.semantics.replicated;
 
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Handling;

@@ -12,11 +12,11 @@ import static dev.dedalus.value.Type.Basic.INT;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.ServiceRule;
-import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.semantics.contract.ToRouter;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
-import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -66,15 +66,8 @@ final class WaitingRules {
     Stream.of("wall_time", "touched", "futile", "alarm_at")
         .forEach(name -> out.declare(raft(name, 0)));
     out.declare(raft("read_alarm_at", 0, 0));
-    out.reply(RouterProtocol.NOT_YET, INT, INT);
-    out.reply(
-        RouterProtocol.NOTIFICATION,
-        INT,
-        INT,
-        INT,
-        INT,
-        INT,
-        new Type.SetOf(new Type.Tuple(List.of(INT, INT, INT))));
+    out.reply(ToRouter.NotYet.class);
+    out.reply(ToRouter.Notification.class);
   }
 
   private void request(Handler handler, int number) {
