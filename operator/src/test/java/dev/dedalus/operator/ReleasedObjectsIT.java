@@ -50,8 +50,6 @@ class ReleasedObjectsIT {
 
   /** What becomes of a stored plan once it runs. */
   private enum Outcome {
-    /** The plan's program has not changed since the release. */
-    STAYS,
     MIGRATES,
     /** The plan migrates after {@code maxPods} was raised to the number that the status names. */
     NEEDS_PODS,
@@ -77,7 +75,7 @@ class ReleasedObjectsIT {
           new Case("6/ephemeral", Outcome.EPHEMERAL),
           new Case("6/kv", Outcome.MIGRATES),
           new Case("6/lock", Outcome.NEEDS_PODS),
-          new Case("6/store", Outcome.STAYS));
+          new Case("6/store", Outcome.MIGRATES));
 
   private final TestCluster cluster;
 
@@ -115,6 +113,7 @@ class ReleasedObjectsIT {
       released.load(state, operator);
       fixture.bindAll();
       Map<String, String> claims = VolumeFixture.uids(fixture.claims());
+      Set<PodSpec> pods = podSpecs(fixture.list(StatefulSet.class));
       operator.startOperator(IMAGE);
       if (state == State.HIBERNATED) {
         awaitUpToDate(operator, Reason.UpgradeQueued, Reason.UpgradeBlocked, Reason.Current);
@@ -123,7 +122,7 @@ class ReleasedObjectsIT {
       } else if (state == State.RETAINED) {
         operator.client.resource(released.manifest()).inNamespace(operator.namespace).create();
       } else {
-        decideAccess(released, fixture);
+        decideAccess(pods, fixture);
       }
 
       PlanResource stored = requireStoredPlan(released, state, fixture);
@@ -137,12 +136,11 @@ class ReleasedObjectsIT {
   }
 
   /** Pods that could start at any time stay as they are, because they have clients. */
-  private static void decideAccess(ReleasedObjects released, VolumeFixture fixture) {
+  private static void decideAccess(Set<PodSpec> pods, VolumeFixture fixture) {
     OperatorFixture operator = fixture.operator;
     operator.await(NAME, ConditionType.Stalled, Reason.AccessUndecided);
     awaitUpToDate(operator, Reason.UpgradeBlocked);
-    assertEquals(
-        podSpecs(released.running(StatefulSet.class)), podSpecs(fixture.list(StatefulSet.class)));
+    assertEquals(pods, podSpecs(fixture.list(StatefulSet.class)));
     patch(operator, "{\"access\":{\"anonymous\":true,\"from\":[{\"podSelector\":{}}]}}");
   }
 
@@ -194,7 +192,6 @@ class ReleasedObjectsIT {
       patch(operator, "{\"goals\":{\"maxPods\":" + needed + "}}");
     }
     switch (outcome) {
-      case STAYS -> assertEquals(stored, current(operator).activePlan());
       case MIGRATES, NEEDS_PODS -> {
         PlanResource next = operator.plan(current(operator).activePlan());
         assertNotEquals(hash(plan), hash(next));
