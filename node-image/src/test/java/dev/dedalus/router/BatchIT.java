@@ -235,7 +235,7 @@ class BatchIT {
             command("", ", \"id\": 6"),
             PLAIN,
             command("", ", \"id\": 8, \"key\": \"k\""),
-            command("Yg==", ", \"id\": 7")));
+            command("Yg==", ", \"id\": 7.0")));
     assertEquals("client:" + session, router.sessions.remove().toString());
     assertTrue(
         post("/v1/batch" + query + "&integers=strings", command("", ", \"id\": 9007199254740993"))
@@ -257,6 +257,7 @@ class BatchIT {
     String session = JSON.readTree(post("/v1/sessions", "").body()).path("session").asText();
     String release = "{\"" + session + "\": 7}";
     assertEquals(200, post("/v1/release", release).statusCode());
+    assertEquals(200, post("/v1/release", release.replace(": 7", ": 7.0")).statusCode());
     for (String wrong : List.of("", "[]", "{\"a\": 7}", release.replace(": 7", ": 0.5"))) {
       assertEquals(400, post("/v1/release", wrong).statusCode(), wrong);
     }

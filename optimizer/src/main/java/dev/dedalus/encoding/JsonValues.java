@@ -152,8 +152,10 @@ public final class JsonValues {
   /**
    * As in JSON Schema, {@code 7.0} is an integer. A double is not, because it may have been
    * rounded.
+   *
+   * @throws IllegalArgumentException if the node is no 64-bit integer
    */
-  private static long integer(JsonNode json) {
+  public static long integer(JsonNode json) {
     if (json.isIntegralNumber() && json.canConvertToLong()) {
       return json.longValue();
     }

@@ -73,7 +73,7 @@ final class BatchApi {
     }
     List<BatchSession> sessions = new ArrayList<>();
     for (Map.Entry<String, JsonNode> member : lows.properties()) {
-      sessions.add(BatchSession.of(member.getKey(), member.getValue().asText()));
+      sessions.add(BatchSession.of(member.getKey(), member.getValue()));
     }
     String caller = authentication.isPresent() ? authentication.get().scope() : null;
     for (BatchSession one : sessions) {

@@ -1,6 +1,7 @@
 package dev.dedalus.router.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.HexFormat;
@@ -26,7 +27,11 @@ record BatchSession(ClientValue number, long low) {
             uri.parameters().getOrDefault("low", List.of("")).getFirst()));
   }
 
-  static BatchSession of(String digits, String low) throws ProblemException {
+  static BatchSession of(String digits, JsonNode low) throws ProblemException {
+    return of(digits, Long.toString(integerOrZero(low)));
+  }
+
+  private static BatchSession of(String digits, String low) throws ProblemException {
     if (!NUMBER.matcher(digits).matches()) {
       throw new ProblemException(
           Problem.parameter("session", "expected a session from POST /v1/sessions"));
@@ -45,11 +50,21 @@ record BatchSession(ClientValue number, long low) {
 
   /** Returns the identity of the request with this member {@code id}. */
   HttpCall.Identity identify(JsonNode id) throws ProblemException {
-    if (!id.isIntegralNumber() || !id.canConvertToLong() || id.longValue() < low) {
+    long value = integerOrZero(id);
+    if (value < low) {
       throw new ProblemException(
           Problem.parameter(
               "id", "a request in a session needs an integer id of at least low, " + low));
     }
-    return new HttpCall.Identity(number, id.longValue(), low);
+    return new HttpCall.Identity(number, value, low);
+  }
+
+  /** Zero is neither a valid id nor a valid low. */
+  private static long integerOrZero(JsonNode json) {
+    try {
+      return JsonValues.integer(json);
+    } catch (IllegalArgumentException _) {
+      return 0;
+    }
   }
 }
