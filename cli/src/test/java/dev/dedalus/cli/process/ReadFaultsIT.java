@@ -178,7 +178,7 @@ class ReadFaultsIT {
     String text =
         Files.readString(StoreSteps.sample())
             .replace("{f: 1}", "{f: 1, retention: 1}")
-            .replace("access: {", "access: {routers: {min: 2}, ");
+            .replace("spec:\n", "spec:\n  access: {routers: {min: 2}}\n");
     ReadResult read = InputReader.read(Files.writeString(work.resolve("kv.yaml"), text), Map.of());
     Plan plan = PlanningOutcome.base(read, read.inputs().orElseThrow()).plan().orElseThrow();
     assertEquals(2, plan.routers());
