@@ -97,7 +97,7 @@ class CaRotationTest {
     List<X509Certificate> old = protocol.pod(ROUTERS).trusted();
     protocol.writesPerLife = writesPerLife;
     protocol.spec("tls: {caRevision: 1}");
-    protocol.until(protocol::isSettled);
+    settleAfterNotice(protocol);
     protocol.rounds();
     assertReplaced(protocol, old);
   }
@@ -126,7 +126,7 @@ class CaRotationTest {
   private static void interrupt(Phase phase, Event event) {
     SimulatedProtocol protocol = SimulatedProtocol.running("");
     List<X509Certificate> old = protocol.pod(ROUTERS).trusted();
-    enter(protocol, phase);
+    enter(protocol, phase, phase == Phase.SIGN ? NO_NOTICE : "");
     switch (event) {
       case AWAY_PAST_CERTIFICATE_EXPIRY -> returnAfter(protocol, Duration.ofDays(91));
       case AWAY_PAST_CA_EXPIRY -> returnAfter(protocol, Duration.ofDays(4000));
@@ -135,10 +135,25 @@ class CaRotationTest {
       case ANOTHER_REVISION -> protocol.spec("tls: {caRevision: 2}");
       case PAUSED -> protocol.isPaused = true;
     }
-    protocol.until(protocol::isSettled);
+    settleAfterNotice(protocol);
     protocol.sets.keySet().forEach(protocol::update);
     assertReplaced(protocol, old);
     assertFalse(protocol.events.contains("CaSigning!") && event != Event.AWAY_PAST_CA_EXPIRY);
+  }
+
+  /** Lets days pass while the clients get their default notice of a new CA. */
+  private static void settleAfterNotice(SimulatedProtocol protocol) {
+    protocol.until(() -> {
+      protocol.rounds();
+      if (protocol
+          .report
+          .summary()
+          .filter(tls -> "Trust".equals(tls.caReplacement()))
+          .isPresent()) {
+        protocol.now = protocol.now.plus(Duration.ofDays(5));
+      }
+      return protocol.isSettled();
+    });
   }
 
   /** One reconcile and one delivery must suffice, because the protocol is down until then. */
@@ -155,7 +170,7 @@ class CaRotationTest {
   @EnumSource(names = {"TRUST", "SIGN"})
   void aSilentPodHoldsUpThePhase(Phase phase) {
     SimulatedProtocol protocol = SimulatedProtocol.running("");
-    enter(protocol, phase);
+    enter(protocol, phase, NO_NOTICE);
     protocol.down.add(REPLICA);
     CaRotation before = protocol.state().rotation();
     protocol.now = protocol.now.plus(Duration.ofDays(70));
@@ -217,7 +232,7 @@ class CaRotationTest {
   void podsThatNoPlanDescribesAreRenewedAndFollowTheCa() {
     SimulatedProtocol protocol = SimulatedProtocol.running("");
     List<X509Certificate> old = protocol.pod(ROUTERS).trusted();
-    enter(protocol, Phase.TRUST);
+    enter(protocol, Phase.TRUST, NO_NOTICE);
     protocol.isPaused = true;
     protocol.names = new TlsNames(NAMES.namespace(), NAMES.protocol(), List.of());
     protocol.until(protocol::isSettled);
@@ -263,7 +278,7 @@ class CaRotationTest {
   void theShortestLifetimeOutlastsTheSlowestKubelet() {
     SimulatedProtocol protocol = SimulatedProtocol.running("tls: {certificateLifetime: 2m}");
     List<X509Certificate> old = protocol.pod(ROUTERS).trusted();
-    protocol.spec("tls: {certificateLifetime: 2m, caRevision: 1}");
+    protocol.spec("tls: {certificateLifetime: 2m, caRevision: 1}, " + NO_NOTICE);
     for (int round = 0; round < 4; round++) {
       Instant delivery = protocol.now.plusSeconds(90);
       while (protocol.now.isBefore(delivery)) {
@@ -341,9 +356,9 @@ class CaRotationTest {
   }
 
   /** Enters a phase, and lets exactly one pod receive its files. */
-  private static void enter(SimulatedProtocol protocol, Phase phase) {
+  private static void enter(SimulatedProtocol protocol, Phase phase, String access) {
     if (phase != Phase.STABLE) {
-      protocol.spec("tls: {caRevision: 1}");
+      protocol.spec("tls: {caRevision: 1}, " + access);
       protocol.reconcile();
     }
     if (phase == Phase.SIGN) {
