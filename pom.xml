@@ -19,7 +19,14 @@
     <module>e2e/histories</module>
     <module>optimizer/values</module>
     <module>node-image/client</module>
+    <module>optimizer/language</module>
+    <module>optimizer/evaluator</module>
+    <module>optimizer/runtime</module>
+    <module>optimizer/rewrites</module>
+    <module>optimizer/simulator</module>
+    <module>optimizer/planner</module>
     <module>optimizer</module>
+    <module>optimizer/tools</module>
     <module>node-image/admin</module>
     <module>node-image</module>
     <module>crds</module>
@@ -252,8 +259,49 @@
       </dependency>
       <dependency>
         <groupId>dev.dedalus</groupId>
+        <artifactId>language</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.dedalus</groupId>
+        <artifactId>evaluator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.dedalus</groupId>
+        <artifactId>runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.dedalus</groupId>
+        <artifactId>rewrites</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.dedalus</groupId>
+        <artifactId>simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.dedalus</groupId>
+        <artifactId>planner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.dedalus</groupId>
+        <artifactId>tools</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.dedalus</groupId>
         <artifactId>optimizer</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.dedalus</groupId>
+        <artifactId>optimizer</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.dedalus</groupId>
@@ -292,6 +340,18 @@
           <groupId>org.antlr</groupId>
           <artifactId>antlr4-maven-plugin</artifactId>
           <version>${antlr.version}</version>
+          <configuration>
+            <visitor>false</visitor>
+            <listener>false</listener>
+            <treatWarningsAsErrors>true</treatWarningsAsErrors>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>antlr4</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

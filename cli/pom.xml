@@ -28,7 +28,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.dedalus</groupId>
-      <artifactId>optimizer</artifactId>
+      <artifactId>tools</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.dedalus</groupId>

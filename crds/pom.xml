@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.dedalus</groupId>
-      <artifactId>optimizer</artifactId>
+      <artifactId>planner</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.dedalus</groupId>
@@ -88,6 +88,13 @@
           <groupId>${functions.groupId}</groupId>
           <artifactId>${functions.artifactId}</artifactId>
           <version>${functions.version}</version>
+          <!-- The jar was compiled against the optimizer, of which this module has the layers that it needs. -->
+          <exclusions>
+            <exclusion>
+              <groupId>dev.dedalus</groupId>
+              <artifactId>optimizer</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
       </dependencies>
     </profile>

@@ -21,7 +21,11 @@
     </dependency>
     <dependency>
       <groupId>dev.dedalus</groupId>
-      <artifactId>optimizer</artifactId>
+      <artifactId>runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.dedalus</groupId>
+      <artifactId>rewrites</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.dedalus</groupId>
@@ -51,6 +55,29 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>layers</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <bannedDependencies>
+                  <message>Nodes and routers must not depend on the simulator, or on the planner and the tools above it.</message>
+                  <excludes>
+                    <exclude>dev.dedalus:simulator:*:*:compile</exclude>
+                    <exclude>dev.dedalus:simulator:*:*:runtime</exclude>
+                  </excludes>
+                </bannedDependencies>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -87,6 +114,11 @@
       <dependencies>
         <dependency>
           <groupId>dev.dedalus</groupId>
+          <artifactId>planner</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.dedalus</groupId>
           <artifactId>test-histories</artifactId>
           <scope>test</scope>
         </dependency>
@@ -111,6 +143,13 @@
           <groupId>${functions.groupId}</groupId>
           <artifactId>${functions.artifactId}</artifactId>
           <version>${functions.version}</version>
+          <!-- The jar was compiled against the optimizer, of which this module has the layers that it needs. -->
+          <exclusions>
+            <exclusion>
+              <groupId>dev.dedalus</groupId>
+              <artifactId>optimizer</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
       </dependencies>
     </profile>

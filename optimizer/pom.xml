@@ -8,7 +8,7 @@
     <version>0.7.0</version>
   </parent>
   <artifactId>optimizer</artifactId>
-  <description>Language, step function, analyses, rewrites, planner. No network, no Kubernetes, no threads.</description>
+  <description>Depends on all layers up to the planner, and tests them together. Users compile functions against it.</description>
 
   <properties>
     <test.concurrent>true</test.concurrent>
@@ -17,23 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.dedalus</groupId>
-      <artifactId>dedalus-values</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.antlr</groupId>
-      <artifactId>antlr4-runtime</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.dynatrace.hash4j</groupId>
-      <artifactId>hash4j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.github.java-diff-utils</groupId>
-      <artifactId>java-diff-utils</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
+      <artifactId>planner</artifactId>
     </dependency>
   </dependencies>
 
@@ -44,17 +28,14 @@
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
       <plugin>
-        <groupId>org.antlr</groupId>
-        <artifactId>antlr4-maven-plugin</artifactId>
-        <configuration>
-          <visitor>false</visitor>
-          <listener>false</listener>
-          <treatWarningsAsErrors>true</treatWarningsAsErrors>
-        </configuration>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
+            <id>test-fixtures</id>
+            <phase>test-compile</phase>
             <goals>
-              <goal>antlr4</goal>
+              <goal>test-jar</goal>
             </goals>
           </execution>
         </executions>

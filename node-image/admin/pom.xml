@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.dedalus</groupId>
-      <artifactId>optimizer</artifactId>
+      <artifactId>rewrites</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -71,6 +71,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.dedalus</groupId>
+          <artifactId>tools</artifactId>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>dev.dedalus</groupId>
           <artifactId>test-cluster</artifactId>

@@ -7,7 +7,7 @@ import dev.dedalus.cli.input.InputReader;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
-import dev.dedalus.inputs.EditableTexts;
+import dev.dedalus.cli.tune.EditableTexts;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.inputs.ShardingFindings;
 import dev.dedalus.process.ExitStatus;

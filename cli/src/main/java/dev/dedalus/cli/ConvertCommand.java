@@ -34,11 +34,11 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  dedalus convert --from hydroflow"
-          + " optimizer/src/test/resources/dev/dedalus/convert/hydroflow/leader.in",
+          + " optimizer/tools/src/test/resources/dev/dedalus/convert/hydroflow/leader.in",
       "  dedalus convert --from molly --output json"
-          + " optimizer/src/test/resources/dev/dedalus/convert/molly/deliver.in",
+          + " optimizer/tools/src/test/resources/dev/dedalus/convert/molly/deliver.in",
       "  dedalus convert --from paper"
-          + " optimizer/src/test/resources/dev/dedalus/convert/paper/counter.in",
+          + " optimizer/tools/src/test/resources/dev/dedalus/convert/paper/counter.in",
       "",
       "The command reports its assumptions on standard error, and names the"
           + " program after the input file. See docs/write/converting.md for "

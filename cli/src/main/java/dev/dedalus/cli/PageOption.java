@@ -8,6 +8,7 @@ import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.running.WatchedProtocol;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.search.Planner;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -52,7 +53,7 @@ final class PageOption {
       return new ServedPage(Optional.empty(), Optional.empty());
     }
     WatchedProtocol where = new WatchedProtocol(running, protocol);
-    Optional<PlanOutline> written = PlanOutline.written(plan);
+    Optional<PlanOutline> written = Planner.baseline(plan).map(PlanOutline::of);
     LiveStatus status =
         new LiveStatus(
             new ProtocolMonitor(protocol, InstantSource.system()),

@@ -13,12 +13,13 @@ import dev.dedalus.cli.running.StoredData;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.cli.tune.AdvisedOutcome;
+import dev.dedalus.cli.tune.EditableTexts;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.crds.BudgetSettings;
 import dev.dedalus.crds.DedalusProtocol;
 import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.evaluate.RequestBudget;
-import dev.dedalus.inputs.EditableTexts;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
@@ -160,13 +161,14 @@ final class ProgramLoader {
       if (inputs.isEmpty()) {
         return Optional.empty();
       }
-      PlanningOutcome planning = plan(reading, inputs.get(), choice);
+      AdvisedOutcome outcome = plan(reading, inputs.get(), choice);
+      PlanningOutcome planning = outcome.planning();
       // Refused steps are the user's own input, and so an ordinary error.
       if (choice.steps().isEmpty() || planning.findings().isEmpty()) {
         warning = upgrade.flatMap(one -> one.after(inputs.get(), planning));
       }
       if (warning.isEmpty()) {
-        return planned(reading, inputs.get(), planning);
+        return planned(reading, inputs.get(), outcome);
       }
     }
     terminal.errors().print(warning.get());
@@ -194,7 +196,8 @@ final class ProgramLoader {
         manifest);
   }
 
-  private Optional<Prepared> planned(ReadResult reading, Inputs read, PlanningOutcome planning) {
+  private Optional<Prepared> planned(ReadResult reading, Inputs read, AdvisedOutcome outcome) {
+    PlanningOutcome planning = outcome.planning();
     report(planning.findings());
     ShardBounds shards = read.goals().shards();
     if (!planning.findings().isEmpty()
@@ -213,7 +216,7 @@ final class ProgramLoader {
                 read,
                 certified(plan),
                 planning.findings().isEmpty(),
-                planning.advice(),
+                outcome.advice(),
                 EditableTexts.of(reading, source.parameters().keySet()),
                 reading.manifest().map(Manifest::protocol)));
   }
@@ -243,16 +246,17 @@ final class ProgramLoader {
     return plan;
   }
 
-  private PlanningOutcome plan(ReadResult reading, Inputs inputs, PlanOptions choice)
+  private AdvisedOutcome plan(ReadResult reading, Inputs inputs, PlanOptions choice)
       throws CommandException {
     if (choice.base()) {
-      return PlanningOutcome.base(reading, inputs);
+      return new AdvisedOutcome(PlanningOutcome.base(reading, inputs));
     }
     if (choice.steps().isPresent()) {
-      return PlanningOutcome.follow(reading, inputs, TextFile.read(choice.steps().get()));
+      return new AdvisedOutcome(
+          PlanningOutcome.follow(reading, inputs, TextFile.read(choice.steps().get())));
     }
     terminal.progress("planning ...");
-    return PlanningOutcome.search(reading, inputs);
+    return AdvisedOutcome.search(reading, inputs);
   }
 
   /** Prints errors, also to standard output if the output format is JSON. */

@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Examples:",
-      "  dedalus test optimizer/src/main/resources/dev/dedalus/library/quorum-write.ded",
+      "  dedalus test optimizer/language/src/main/resources/dev/dedalus/library/quorum-write.ded",
       "  dedalus test --seeds 1000 crds/samples/voting-small.yaml every_command_is_answered",
       "  dedalus test --plan crds/samples/voting-small.yaml",
       "  dedalus test --explore --runs 50 crds/samples/voting-small.yaml",

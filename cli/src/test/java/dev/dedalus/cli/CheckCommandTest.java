@@ -89,7 +89,8 @@ class CheckCommandTest {
 
   @Test
   void bindsParametersOfPrograms() {
-    String program = "../optimizer/src/main/resources/dev/dedalus/library/benchmark/voting.ded";
+    String program =
+        "../optimizer/language/src/main/resources/dev/dedalus/library/benchmark/voting.ded";
     assertEquals(0, Outcome.of("check", "-p", "participants=5", program).status());
     assertEquals(1, Outcome.of("check", "-p", "participants=100", program).status());
     Outcome unknown = Outcome.of("check", "-p", "voters=5", program);

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The texts of the converters' own tests, through the command. */
 class ConvertCommandTest {
-  private static final Path TEXTS = Path.of("../optimizer/src/test/resources/dev/dedalus/convert");
+  private static final Path TEXTS =
+      Path.of("../optimizer/tools/src/test/resources/dev/dedalus/convert");
 
   @Test
   void printsTheProgramAndSaysWhatIsAssumed() throws IOException {

@@ -9,7 +9,6 @@ import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.search.Planner;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +53,7 @@ class RefusedProgramsTest {
   void aProgramWithDataRunsUntilItChanges(@TempDir Path work) throws Exception {
     Path file = FILES.resolve("sum-of-equal-prices.yaml");
     Inputs inputs = InputReader.read(file, Map.of()).runnable().orElseThrow();
-    Plan stored = Planner.unestimated(inputs.program(), inputs.workload(), inputs.goals());
+    Plan stored = Plan.unestimated(inputs.program(), inputs.workload(), inputs.goals());
     StoredData data = new StoredData("data", 1, Optional.of(stored), Optional.empty());
     String text = Files.readString(file);
     Path rescaled = Files.writeString(work.resolve("a.yaml"), text + "  goals: {maxPods: 3}\n");

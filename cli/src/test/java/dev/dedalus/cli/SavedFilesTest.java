@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SavedFilesTest {
   private static final Path MANIFEST = Path.of("../crds/samples/voting-small.yaml");
   private static final Path PROGRAM =
-      Path.of("../optimizer/src/main/resources/dev/dedalus/library/benchmark/voting.ded");
+      Path.of("../optimizer/language/src/main/resources/dev/dedalus/library/benchmark/voting.ded");
 
   private static final Charset UTF_8 = StandardCharsets.UTF_8;
 

@@ -1,13 +1,13 @@
 package dev.dedalus.inputs;
 
-import dev.dedalus.cost.ClientCalls;
-import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.crds.AccessRule;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.RequestShare;
 import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.crds.manifest.ManifestCode;
 import dev.dedalus.crds.manifest.ManifestProblem;
+import dev.dedalus.plan.ClientCalls;
+import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;

@@ -1,8 +1,5 @@
 package dev.dedalus.inputs;
 
-import dev.dedalus.advice.Advice;
-import dev.dedalus.advice.Adviser;
-import dev.dedalus.advice.Tuning;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.crds.manifest.ManifestCode;
 import dev.dedalus.crds.manifest.Place;
@@ -20,10 +17,7 @@ import dev.dedalus.syntax.Finding;
 import dev.dedalus.syntax.SourceText;
 import dev.dedalus.syntax.Span;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -31,10 +25,12 @@ import java.util.function.Supplier;
  *
  * @param plan the plan; if there are findings, the best plan found, if any
  * @param findings why the requested plan does not exist; empty if it does
- * @param advice edits that would increase the throughput, if they were searched for
+ * @param missedThroughput present if the throughput is out of reach, so that an edit may help
  */
 public record PlanningOutcome(
-    Optional<Plan> plan, List<Finding> findings, Optional<Tuning> advice) {
+    Optional<Plan> plan,
+    List<Finding> findings,
+    Optional<PlanResult.Unreachable> missedThroughput) {
   public PlanningOutcome {
     findings = List.copyOf(findings);
   }
@@ -59,27 +55,18 @@ public record PlanningOutcome(
         best.plan()
             .filter(plan -> plan.predicted().isEstimated())
             .map(plan -> Planner.base(plan, inputs.profile()))
-            .orElseGet(
-                () -> Planner.unestimated(inputs.program(), inputs.workload(), inputs.goals()));
+            .orElseGet(() -> Plan.unestimated(inputs.program(), inputs.workload(), inputs.goals()));
     return new PlanningOutcome(Optional.of(base), List.of());
   }
 
-  /**
-   * Searches for a plan that meets the goals. If the throughput is out of reach, it also searches
-   * for edits of the program, which can take 20 seconds.
-   */
+  /** Searches for a plan that meets the goals. */
   public static PlanningOutcome search(ReadResult reading, Inputs inputs) {
-    Function<Plan, Optional<Tuning>> adviser =
-        best ->
-            EditableTexts.of(reading, Set.of())
-                .map(texts ->
-                    Adviser.tuneBriefly(best, texts, inputs.profile(), CancellationToken.NONE));
-    return plan(reading, inputs, CancellationToken.NONE, adviser).withSpareRouter(inputs.profile());
+    return search(reading, inputs, CancellationToken.NONE);
   }
 
   /**
-   * Searches for a plan until the search finishes or is cancelled, but never for edits. A spare pod
-   * may become a second router ({@link Planner#withSpareRouter}).
+   * Searches for a plan until the search finishes or is cancelled. A spare pod may become a second
+   * router ({@link Planner#withSpareRouter}).
    *
    * @throws dev.dedalus.plan.search.PlanningStoppedException if the search was cancelled
    */
@@ -88,11 +75,22 @@ public record PlanningOutcome(
     return searchWithoutSpare(reading, inputs, cancellation).withSpareRouter(inputs.profile());
   }
 
+  /**
+   * Replaces the pointer to {@code dedalus tune} after a missed throughput by the result of a
+   * search for edits.
+   */
+  public PlanningOutcome withAdvice(ReadResult reading, String edits) {
+    return new PlanningOutcome(
+        plan,
+        List.of(unreachable(reading, missedThroughput.orElseThrow(), edits)),
+        missedThroughput);
+  }
+
   /** Returns this outcome with a second router, if its plan meets the goals and has a spare pod. */
   public PlanningOutcome withSpareRouter(MachineProfile profile) {
     return findings.isEmpty()
         ? new PlanningOutcome(
-            plan.map(found -> Planner.withSpareRouter(found, profile)), findings, advice)
+            plan.map(found -> Planner.withSpareRouter(found, profile)), findings, missedThroughput)
         : this;
   }
 
@@ -103,14 +101,6 @@ public record PlanningOutcome(
    */
   public static PlanningOutcome searchWithoutSpare(
       ReadResult reading, Inputs inputs, CancellationToken cancellation) {
-    return plan(reading, inputs, cancellation, _ -> Optional.empty());
-  }
-
-  private static PlanningOutcome plan(
-      ReadResult reading,
-      Inputs inputs,
-      CancellationToken cancellation,
-      Function<Plan, Optional<Tuning>> adviser) {
     return of(
         reading,
         reading.source(),
@@ -126,8 +116,7 @@ public record PlanningOutcome(
             return new PlanResult.Planned(
                 UnestimatedPlan.of(reading, inputs, failure).orElseThrow(() -> failure));
           }
-        },
-        adviser);
+        });
   }
 
   /** The plan that a list of steps makes, each checked as usual. */
@@ -151,15 +140,11 @@ public record PlanningOutcome(
         text,
         () ->
             Planner.follow(
-                inputs.program(), inputs.workload(), inputs.goals(), inputs.profile(), read),
-        _ -> Optional.empty());
+                inputs.program(), inputs.workload(), inputs.goals(), inputs.profile(), read));
   }
 
   private static PlanningOutcome of(
-      ReadResult reading,
-      SourceText steps,
-      Supplier<PlanResult> planner,
-      Function<Plan, Optional<Tuning>> adviser) {
+      ReadResult reading, SourceText steps, Supplier<PlanResult> planner) {
     PlanResult result;
     try {
       result = planner.get();
@@ -171,19 +156,24 @@ public record PlanningOutcome(
     return switch (result) {
       case PlanResult.Planned planned ->
           new PlanningOutcome(Optional.of(planned.plan()), List.of());
-      case PlanResult.Unreachable goal -> {
-        Optional<Tuning> advice =
-            isThroughput(goal) ? adviser.apply(goal.best()) : Optional.empty();
-        yield new PlanningOutcome(
-            Optional.of(goal.best()), List.of(unreachable(reading, goal, advice)), advice);
-      }
+      case PlanResult.Unreachable goal ->
+          new PlanningOutcome(
+              Optional.of(goal.best()),
+              List.of(
+                  unreachable(
+                      reading,
+                      goal,
+                      isThroughput(goal) && !isLibraryProgram(reading)
+                          ? "; dedalus tune searches for edits that allow more"
+                          : "")),
+              Optional.of(goal).filter(PlanningOutcome::isThroughput));
       case PlanResult.StepRefused step ->
           new PlanningOutcome(Optional.empty(), List.of(refused(steps, step)));
     };
   }
 
   private static Finding unreachable(
-      ReadResult reading, PlanResult.Unreachable goal, Optional<Tuning> advice) {
+      ReadResult reading, PlanResult.Unreachable goal, String edits) {
     String path = ManifestGoals.path(reading.manifest(), goal.goal());
     Span spot = reading.manifest().map(manifest -> spot(manifest.place(path))).orElse(Span.NONE);
     String change = isLibraryProgram(reading) ? goal.helpWithoutEdits() : goal.help();
@@ -191,13 +181,6 @@ public record PlanningOutcome(
     if (isThroughput(goal) && hasUnacceptedKeys(reading)) {
       help += ". For more shards, " + ShardingClaim.REMEDY;
     }
-    String edits =
-        advice
-            .map(found -> sentence(found.advice()))
-            .orElse(
-                isThroughput(goal) && !isLibraryProgram(reading)
-                    ? "; dedalus tune searches for edits that allow more"
-                    : "");
     return Finding.error(
         reading.source(),
         PlanningCode.UNREACHABLE_GOAL.code(),
@@ -221,18 +204,6 @@ public record PlanningOutcome(
 
   private static boolean isThroughput(PlanResult.Unreachable goal) {
     return goal.goal().equals("throughputPerSecond");
-  }
-
-  private static String sentence(List<Advice> advice) {
-    return advice.stream()
-        .findFirst()
-        .map(one ->
-            String.format(
-                Locale.ROOT,
-                "; %.1f times as much is possible if you %s (dedalus tune shows the edit)",
-                one.speed().gain(),
-                one.change()))
-        .orElse("");
   }
 
   private static Finding notQuiet(ReadResult reading, StepException limit) {

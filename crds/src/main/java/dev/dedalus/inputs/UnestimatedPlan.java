@@ -3,7 +3,6 @@ package dev.dedalus.inputs;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.search.Planner;
 import dev.dedalus.rewrite.Refusal;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,7 @@ final class UnestimatedPlan {
             .formatted(PlanningCode.NOT_QUIET.code(), failure.getMessage(), HELP);
     Refusal warning =
         new Refusal("search", "", List.of(), Refusal.SIMULATION_LIMIT, "", 0, message, false);
-    return Optional.of(Planner.unestimated(inputs.program(), inputs.workload(), inputs.goals()))
+    return Optional.of(Plan.unestimated(inputs.program(), inputs.workload(), inputs.goals()))
         .filter(
             plan -> plan.predicted().pods() <= inputs.goals().maxPods().orElse(Integer.MAX_VALUE))
         .map(plan -> plan.withRefusals(List.of(warning)));

@@ -84,7 +84,7 @@ class PlanningOutcomeTest {
 
   @Test
   @Tag("tier-2")
-  void onlyCommandsSearchForEditsIfAGoalIsUnreachable() {
+  void anUnreachableGoalPointsToEdits() {
     ReadResult reading =
         read(
             """
@@ -97,10 +97,12 @@ class PlanningOutcomeTest {
             """);
     PlanningOutcome ofOperator =
         PlanningOutcome.search(reading, inputs(reading), CancellationToken.NONE);
-    assertEquals(Optional.empty(), ofOperator.advice());
+
     String help = ofOperator.findings().getFirst().help().orElseThrow();
     assertTrue(help.endsWith("; dedalus tune searches for edits that allow more"), help);
-    assertTrue(PlanningOutcome.search(reading, inputs(reading)).advice().isPresent());
+    assertEquals(
+        help.replace("dedalus tune searches for edits that allow more", "shard it"),
+        ofOperator.withAdvice(reading, "; shard it").findings().getFirst().help().orElseThrow());
   }
 
   @Test

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.cost.ClientCalls;
-import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.plan.ClientCalls;
+import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.Prediction;

@@ -93,7 +93,9 @@ class ArchitectureTest {
 
   @Test
   void theOptimizerHasNoNetworkAndNoThreads() {
-    DescribedPredicate<JavaClass> optimizer = in(ProductModule.OPTIMIZER, ProductModule.VALUES);
+    DescribedPredicate<JavaClass> optimizer =
+        in(ProductModule.TOOLS)
+            .or(in(ProductModule.TOOLS.dependencies().toArray(ProductModule[]::new)));
     forbid(optimizer, resideInAnyPackage("java.util.concurrent..", "java.nio.channels.."));
     // The JDK gives the jar of a class only as a URL.
     forbid(

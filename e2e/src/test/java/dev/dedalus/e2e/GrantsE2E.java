@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GrantsE2E {
   private static final String NAMESPACE = "grants";
   private static final String PROGRAM =
-      "optimizer/src/main/resources/dev/dedalus/library/quorum-write.ded";
+      "optimizer/language/src/main/resources/dev/dedalus/library/quorum-write.ded";
 
   /** One more than the plans that are kept, and the one that runs. */
   private static final int PLANS = 12;

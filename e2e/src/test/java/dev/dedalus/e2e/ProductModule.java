@@ -2,6 +2,7 @@ package dev.dedalus.e2e;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The architecture as data: each Maven module of the product, the modules it may use, and its
@@ -11,37 +12,44 @@ import java.util.List;
 enum ProductModule {
   VALUES(List.of(), "value linearizability pem"),
   CLIENT(List.of(VALUES), "frame tls", "client"),
-  OPTIMIZER(
+  LANGUAGE(
       List.of(VALUES),
-      "encoding syntax.grammar convert.grammar",
+      "encoding syntax.grammar",
       "syntax function",
       "stored",
       "library",
       "semantics",
       "semantics.contract",
       "semantics.lint semantics.notation semantics.replicated semantics.work",
-      "certificate.sharding semantics.check placement convert evaluate.ir",
-      "evaluate analysis certificate.gates certificate.roles certificate.watermark courier",
-      "certificate evaluate.gate",
-      "evaluate.sim rewrite",
+      "semantics.check placement"),
+  EVALUATOR(List.of(LANGUAGE), "evaluate.ir", "evaluate replication", "query"),
+  RUNTIME(List.of(EVALUATOR), "courier gate"),
+  REWRITES(
+      List.of(EVALUATOR),
+      "analysis certificate.gates certificate.roles certificate.sharding certificate.watermark",
+      "certificate rewrite",
+      "plan"),
+  SIMULATOR(
+      List.of(RUNTIME, REWRITES),
+      "simulation.network",
       "trace",
       "testing.service",
-      "cost replication testing testing.sharding",
-      "plan query",
-      "plan.candidates",
-      "plan.search",
-      "plan.explain advice.compare advice.source",
-      "advice.edit",
+      "testing testing.sharding"),
+  PLANNER(List.of(SIMULATOR), "cost plan.candidates", "plan.search", "plan.explain"),
+  TOOLS(
+      List.of(PLANNER),
+      "convert.grammar advice.compare advice.source",
+      "convert advice.edit",
       "advice",
       "drawing"),
   ADMIN(
-      List.of(VALUES, OPTIMIZER),
+      List.of(REWRITES),
       "admin.failure",
       "admin.access admin.health admin.plan admin.transfer",
       "admin.backup admin.cutover",
       "admin.s3 admin.watch"),
   NODE_IMAGE(
-      List.of(VALUES, CLIENT, OPTIMIZER, ADMIN),
+      List.of(CLIENT, RUNTIME, ADMIN),
       "process",
       "health",
       "transport.address transport.tls transport.forwarding transport.deployment",
@@ -61,13 +69,9 @@ enum ProductModule {
       "router.http router.binary router.succession",
       "node router",
       "replicas survivor training"),
-  CRDS(
-      List.of(VALUES, OPTIMIZER, ADMIN),
-      "crds crds.status pki",
-      "crds.manifest crds.resource",
-      "inputs"),
+  CRDS(List.of(PLANNER, ADMIN), "crds crds.status pki", "crds.manifest crds.resource", "inputs"),
   OPERATOR(
-      List.of(VALUES, OPTIMIZER, ADMIN, CRDS),
+      List.of(CRDS),
       "operator.job",
       "operator.build",
       "operator.poll",
@@ -81,7 +85,7 @@ enum ProductModule {
       "operator.status operator.page operator.volumes",
       "operator"),
   CLI(
-      List.of(VALUES, CLIENT, OPTIMIZER, ADMIN, NODE_IMAGE, CRDS),
+      List.of(TOOLS, NODE_IMAGE, CRDS),
       "cli.terminal cli.local",
       "cli.input cli.bench",
       "cli.calibrate cli.running cli.table",
@@ -105,8 +109,12 @@ enum ProductModule {
             .toList();
   }
 
+  /** Returns the direct and indirect dependencies. */
   List<ProductModule> dependencies() {
-    return dependencies;
+    return dependencies.stream()
+        .flatMap(direct -> Stream.concat(Stream.of(direct), direct.dependencies().stream()))
+        .distinct()
+        .toList();
   }
 
   /** Returns the full package names of each layer, lowest layer first. */

@@ -96,6 +96,7 @@ class ReleaseCheckTest {
     KILLS_TEST + ", ci kills",
     TESTS + "Helper.java, ci kills docs monitoring",
     "operator/src/main/java/Operator.java, ci monitoring",
+    "optimizer/tools/src/main/java/Adviser.java, ci docs",
     "helm/values.yaml, ci kills docs monitoring"
   })
   void aFileIsAnInputOfTheChecksThatCanReadIt(String path, String checks) throws Exception {

@@ -12,7 +12,7 @@ import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepLimits;
 import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.evaluate.StepSettings;
-import dev.dedalus.evaluate.gate.KeyedDownstream;
+import dev.dedalus.gate.KeyedDownstream;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.wal.ChangeBuffer;

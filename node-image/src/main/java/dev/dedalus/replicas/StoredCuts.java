@@ -2,7 +2,6 @@ package dev.dedalus.replicas;
 
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.SnapshotSource;
-import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
@@ -117,8 +116,7 @@ final class StoredCuts {
         (slot, row, hash) -> {
           Shard shard = new Shard(slot.version().shard(), placement.shards());
           boolean isIgnored =
-              ShardedNetwork.isForeign(
-                      placement.program(), shard, log.component(), new Fact(slot.table(), row))
+              shard.isForeign(placement.program(), log.component(), new Fact(slot.table(), row))
                   || collectable.contains(
                       slot.table(), row, registers.getOrDefault(slot.version(), Map.of()));
           TableDigest before = digest(digests, slot);

@@ -4,7 +4,6 @@ import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
@@ -60,6 +59,6 @@ public final class TrainingMain {
                 Parser.parse("kv.ded", text).program().orElseThrow(), Map.of(), new LibraryFiles())
             .program()
             .orElseThrow();
-    return Planner.unestimated(program, Workload.equalShares(program), Goals.NONE);
+    return Plan.unestimated(program, Workload.equalShares(program), Goals.NONE);
   }
 }

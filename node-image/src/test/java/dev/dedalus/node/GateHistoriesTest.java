@@ -3,7 +3,7 @@ package dev.dedalus.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.gate.OutboxMismatchException;
+import dev.dedalus.gate.OutboxMismatchException;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.node.GateMutation.Mutant;

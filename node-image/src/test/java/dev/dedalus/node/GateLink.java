@@ -1,6 +1,6 @@
 package dev.dedalus.node;
 
-import dev.dedalus.evaluate.gate.MessageKind;
+import dev.dedalus.gate.MessageKind;
 import dev.dedalus.node.GateMutation.Mutant;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.transport.WireMessage;

@@ -2,7 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.engine.operators.RowTimers;
-import dev.dedalus.evaluate.gate.MessageKind;
+import dev.dedalus.gate.MessageKind;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.value.Fact;
 import dev.dedalus.wal.DurableRowSource;

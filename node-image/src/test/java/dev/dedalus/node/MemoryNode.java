@@ -1,10 +1,10 @@
 package dev.dedalus.node;
 
 import dev.dedalus.evaluate.ClockReading;
-import dev.dedalus.evaluate.sim.SimulatedClocks;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.simulation.network.SimulatedClocks;
 import dev.dedalus.timer.Clock;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.RowBytes;

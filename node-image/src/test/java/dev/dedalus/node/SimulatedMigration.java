@@ -8,7 +8,6 @@ import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.engine.io.WalSchema;
-import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.history.Operation;
 import dev.dedalus.node.MigrationEvents.Event;
 import dev.dedalus.node.MigrationEvents.Phase;
@@ -373,8 +372,7 @@ final class SimulatedMigration implements AutoCloseable {
       for (int index = 0; index < next.shards(); index++) {
         Shard child = new Shard(index, next.shards());
         if (child.descendsFrom(row.shard())
-            && !ShardedNetwork.isForeign(
-                next.program(), child, source.node().component(), row.fact())) {
+            && !child.isForeign(next.program(), source.node().component(), row.fact())) {
           rows.add(new MemoryWal.ShardRow(child, row.fact()).toString());
         }
       }

@@ -69,7 +69,14 @@ final class ProcessKubelet implements AutoCloseable {
     assertEquals(0, new ProcessBuilder("../dedalus", "version").start().waitFor());
     List<String> entries = new ArrayList<>();
     Stream.of(
-            "optimizer/values", "node-image/client", "optimizer", "node-image/admin", "node-image")
+            "optimizer/values",
+            "optimizer/language",
+            "optimizer/evaluator",
+            "optimizer/runtime",
+            "optimizer/rewrites",
+            "node-image/client",
+            "node-image/admin",
+            "node-image")
         .forEach(module -> entries.add("../" + module + "/target/classes"));
     entries.add(Files.readString(Path.of("../cli/target/dependencies.txt")).strip());
     return String.join(":", entries);

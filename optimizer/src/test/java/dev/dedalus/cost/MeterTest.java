@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.plan.Route;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -20,7 +21,7 @@ class MeterTest {
   @Test
   void countsWhatARequestCauses() {
     Measurement measured = Meter.measure(voting, COMMANDS);
-    assertEquals(1.0, measured.messages(Measurement.CLIENT, "command"));
+    assertEquals(1.0, measured.messages(Route.CLIENT, "command"));
     assertEquals(3.0, measured.messages("leader", "ask"));
     assertEquals(3.0, measured.messages("participant", "vote"));
     assertEquals(1.0, measured.messages("leader", "committed"));
@@ -66,8 +67,8 @@ class MeterTest {
         Meter.measure(
             store,
             new Traffic(List.of(new Traffic.Kind("put", 1, 16), new Traffic.Kind("get", 3, 16))));
-    assertEquals(0.25, measured.messages(Measurement.CLIENT, "put"));
-    assertEquals(0.75, measured.messages(Measurement.CLIENT, "get"));
+    assertEquals(0.25, measured.messages(Route.CLIENT, "put"));
+    assertEquals(0.75, measured.messages(Route.CLIENT, "get"));
     List<NodeWork> coordinators = instances(measured, "coordinator");
     assertEquals(coordinators.get(0).received(), coordinators.get(1).received(), 0.05, "received");
     assertTrue(measured.messages("coordinator", "found") > 0, "items recur");

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.NetworkListener;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Aims;
 import dev.dedalus.plan.PlanResult;
@@ -12,6 +11,7 @@ import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.simulation.network.NetworkListener;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -95,7 +95,7 @@ class SimulationBudgetTest {
     Measurement measured =
         Meter.measure(
             Placement.asWritten(program),
-            workload.traffic(),
+            Traffic.of(workload),
             steps::incrementAndGet,
             NetworkListener.NONE);
     double derived =

@@ -1,14 +1,14 @@
 package dev.dedalus.courier;
 
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.ShardedNetwork;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.simulation.network.ShardedNetwork;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;

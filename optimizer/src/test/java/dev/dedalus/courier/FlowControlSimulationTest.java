@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.ProgramText;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.contract.Handler;
 import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.testing.Tested;
 import java.util.Map;
 import java.util.stream.Collectors;

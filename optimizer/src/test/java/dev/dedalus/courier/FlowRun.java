@@ -2,11 +2,11 @@ package dev.dedalus.courier;
 
 import dev.dedalus.courier.FlowScenario.Repair;
 import dev.dedalus.courier.FlowScenario.Start;
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.semantics.contract.Handler;
 import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.semantics.contract.ToRouter;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.util.ArrayDeque;

@@ -3,10 +3,10 @@ package dev.dedalus.courier;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.semantics.contract.ToServer;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;

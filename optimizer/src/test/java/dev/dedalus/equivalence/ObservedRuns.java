@@ -2,9 +2,9 @@ package dev.dedalus.equivalence;
 
 import dev.dedalus.equivalence.Script.Arrival;
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.ArrayList;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.dedalus.evaluate.sim.NetworkListener;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.simulation.network.NetworkListener;
 import dev.dedalus.trace.ExplainedRun;
 import dev.dedalus.trace.RunRecorder;
 import dev.dedalus.trace.TraceHeading;

@@ -3,14 +3,14 @@ package dev.dedalus.faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.ShardedNetwork;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.simulation.network.ShardedNetwork;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;

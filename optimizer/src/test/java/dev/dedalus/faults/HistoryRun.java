@@ -1,11 +1,11 @@
 package dev.dedalus.faults;
 
-import dev.dedalus.evaluate.sim.SimulationSettings;
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.RandomFaults.Limit;
 import dev.dedalus.history.Operation;
 import dev.dedalus.history.Service;
 import dev.dedalus.history.WrongAnswerException;
+import dev.dedalus.simulation.network.SimulationSettings;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import java.util.List;
 import java.util.SplittableRandom;
 

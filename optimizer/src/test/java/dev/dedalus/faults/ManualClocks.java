@@ -1,8 +1,8 @@
 package dev.dedalus.faults;
 
 import dev.dedalus.evaluate.ClockReading;
-import dev.dedalus.evaluate.sim.SimulatedClocks;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.simulation.network.SimulatedClocks;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.HashMap;
 import java.util.Map;

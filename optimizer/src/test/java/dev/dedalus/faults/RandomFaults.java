@@ -1,8 +1,8 @@
 package dev.dedalus.faults;
 
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.simulation.network.SimulatedNetwork;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.dedalus.faults;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepException;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.function.FunctionException;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.simulation.network.SimulatedNetwork;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 /**
  * The fault driver for tests of replicated programs. It runs on the simulator that {@code dedalus
- * test} uses ({@code evaluate.sim}), knows no protocol, and repeats a run exactly from its seed.
+ * test} uses ({@code simulation.network}), knows no protocol, and repeats a run exactly from its
+ * seed.
  *
  * <p>Start at {@link FaultyCluster}: the nodes, simulated time, and the faults that a test chooses.
  * {@link RandomFaults} is a random fault schedule. There are three kinds of clients:

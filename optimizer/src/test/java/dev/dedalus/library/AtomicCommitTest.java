@@ -3,8 +3,6 @@ package dev.dedalus.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.SimulationSettings;
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.faults.ScriptedWorkload;
@@ -12,6 +10,8 @@ import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.Step;
+import dev.dedalus.simulation.network.SimulationSettings;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;

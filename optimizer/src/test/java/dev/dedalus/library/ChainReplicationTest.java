@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.faults.ScriptedWorkload;
 import dev.dedalus.history.RegisterHistory;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.Collections;

@@ -4,12 +4,12 @@ import static dev.dedalus.faults.FaultyCluster.process;
 import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.faults.RandomWorkload;
 import dev.dedalus.history.Operation;
 import dev.dedalus.history.PaxosService;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
+import dev.dedalus.simulation.network.SimulatedNetwork;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.history.Seeds;
@@ -15,6 +14,7 @@ import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.simulation.network.SimulationSettings;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;

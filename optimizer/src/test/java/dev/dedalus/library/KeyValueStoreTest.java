@@ -4,13 +4,13 @@ import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
 import dev.dedalus.value.Row;

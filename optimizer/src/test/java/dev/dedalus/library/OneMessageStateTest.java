@@ -3,12 +3,12 @@ package dev.dedalus.library;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.HistoryRun;
 import dev.dedalus.history.PaxosService;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,12 +4,12 @@ import static dev.dedalus.faults.RetryingClient.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.SimulationSettings;
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.simulation.network.SimulationSettings;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
 import dev.dedalus.value.Value.TupleValue;

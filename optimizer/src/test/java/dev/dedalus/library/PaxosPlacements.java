@@ -3,10 +3,10 @@ package dev.dedalus.library;
 import static dev.dedalus.library.LibraryVariant.rewritten;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -38,7 +38,7 @@ class ProgramLibraryTest {
 
   @Test
   void listsExactlyTheFilesThatThereAre() throws IOException {
-    Path root = Path.of("src/main/resources/dev/dedalus/library");
+    Path root = Path.of("language/src/main/resources/dev/dedalus/library");
     try (Stream<Path> files = Files.walk(root)) {
       List<String> names =
           files

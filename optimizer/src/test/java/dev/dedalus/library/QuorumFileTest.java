@@ -2,12 +2,12 @@ package dev.dedalus.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
 import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;

@@ -2,13 +2,13 @@ package dev.dedalus.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.replication.ReplicatedLog;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;

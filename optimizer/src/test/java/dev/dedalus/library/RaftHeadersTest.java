@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("tier-2")
 class RaftHeadersTest {
-  private static final Path LIBRARY = Path.of("src/main/resources/dev/dedalus/library");
+  private static final Path LIBRARY = Path.of("language/src/main/resources/dev/dedalus/library");
   private static final String OUTSIDE = "outside the library";
   private static final int WIDTH = 120;
 

@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.simulation.network.SimulatedNetwork;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.List;

@@ -4,10 +4,10 @@ import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.value.Value;
 import java.util.Set;
 import java.util.TreeSet;

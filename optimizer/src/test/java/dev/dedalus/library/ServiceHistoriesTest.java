@@ -3,7 +3,6 @@ package dev.dedalus.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.HistoryRun;
 import dev.dedalus.history.Operation;
 import dev.dedalus.history.PaxosService;
@@ -16,6 +15,7 @@ import dev.dedalus.plan.RandomComposition;
 import dev.dedalus.rewrite.Rewrite;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.Step;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,6 @@ package dev.dedalus.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.history.Operation;
 import dev.dedalus.history.Seeds;
@@ -13,6 +12,7 @@ import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.dedalus.library;
 
 import static dev.dedalus.faults.FaultyCluster.process;
 
-import dev.dedalus.evaluate.sim.ShardedNetwork;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.GeneratedNames;
+import dev.dedalus.simulation.network.ShardedNetwork;
+import dev.dedalus.simulation.network.SimulatedNetwork;
 import dev.dedalus.value.Fact;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,13 +5,13 @@ import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.SimulationSettings;
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.StoredAnswers;
+import dev.dedalus.simulation.network.SimulationSettings;
+import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
 import dev.dedalus.function.ArithmeticMode;
-import dev.dedalus.plan.search.Planner;
 import dev.dedalus.replication.RuleChange;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
@@ -50,7 +49,7 @@ class ArithmeticKeyTest {
   }
 
   private static String plan(CheckedProgram program) {
-    return PlanJson.write(Planner.unestimated(program, Workload.equalShares(program), Goals.NONE));
+    return PlanJson.write(Plan.unestimated(program, Workload.equalShares(program), Goals.NONE));
   }
 
   @Test

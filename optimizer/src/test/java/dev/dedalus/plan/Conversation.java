@@ -1,12 +1,12 @@
 package dev.dedalus.plan;
 
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;

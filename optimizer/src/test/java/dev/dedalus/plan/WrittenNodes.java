@@ -1,12 +1,12 @@
 package dev.dedalus.plan;
 
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.NetworkListener;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.GeneratedNames;
+import dev.dedalus.simulation.network.NetworkListener;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayDeque;

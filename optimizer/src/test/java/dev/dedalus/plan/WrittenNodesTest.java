@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.faults.RandomFaults;
 import dev.dedalus.faults.RandomFaults.Limit;
 import dev.dedalus.history.Seeds;
@@ -19,6 +17,8 @@ import dev.dedalus.rewrite.Rewrite;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
 import dev.dedalus.syntax.Rule;
 import java.util.List;
 import java.util.Map;

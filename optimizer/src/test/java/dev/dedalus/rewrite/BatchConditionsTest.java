@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.dedalus.equivalence.CarelessRewrites;
 import dev.dedalus.evaluate.StepException;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.function.Half;
 import dev.dedalus.function.ProgramFunction;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import java.io.File;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.certificate.Certificates;
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.placement.ComputationText;
 import dev.dedalus.placement.Distribution;
@@ -16,6 +14,8 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.ParseResult;
 import dev.dedalus.syntax.Parser;

@@ -1,12 +1,12 @@
 package dev.dedalus.testing;
 
-import dev.dedalus.evaluate.sim.ManualScheduling;
 import dev.dedalus.library.LibrarySources;
 import dev.dedalus.library.LibraryVariant;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.library.RaftVariant;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.simulation.network.ManualScheduling;
 import dev.dedalus.testing.Action.NodeChange;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.InFlight;
-import dev.dedalus.evaluate.sim.ManualScheduling;
 import dev.dedalus.library.LibrarySources;
+import dev.dedalus.simulation.network.InFlight;
+import dev.dedalus.simulation.network.ManualScheduling;
 import dev.dedalus.testing.Action.NodeChange;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;

@@ -3,12 +3,12 @@ package dev.dedalus.trace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
 import dev.dedalus.testing.TestRunner;
 import dev.dedalus.testing.Tested;
 import dev.dedalus.trace.Derivation.Origin;

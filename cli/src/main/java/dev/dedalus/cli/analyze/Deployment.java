@@ -2,8 +2,8 @@ package dev.dedalus.cli.analyze;
 
 import dev.dedalus.cli.bench.ObservedLoad;
 import dev.dedalus.cli.calibrate.ObservedCosts;
-import dev.dedalus.cost.ClientCalls;
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.plan.ClientCalls;
 import dev.dedalus.plan.Plan;
 import java.util.Map;
 

@@ -3,8 +3,8 @@ package dev.dedalus.cli.bench;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.encoding.Json;
+import dev.dedalus.plan.ClientTransport;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 

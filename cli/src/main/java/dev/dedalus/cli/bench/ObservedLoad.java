@@ -1,6 +1,6 @@
 package dev.dedalus.cli.bench;
 
-import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.plan.ClientTransport;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

@@ -7,7 +7,7 @@ import dev.dedalus.client.Link;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.client.RequestForm;
-import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.router.request.RandomFields;
 import dev.dedalus.value.Row;
 import io.netty.channel.EventLoop;

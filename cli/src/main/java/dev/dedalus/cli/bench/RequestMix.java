@@ -1,6 +1,6 @@
 package dev.dedalus.cli.bench;
 
-import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.IntRange;

@@ -2,7 +2,7 @@ package dev.dedalus.cli.bench;
 
 import dev.dedalus.admin.health.MetricsText;
 import dev.dedalus.cli.terminal.CommandException;
-import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Prediction;
 import java.time.Duration;
 import java.util.ArrayList;

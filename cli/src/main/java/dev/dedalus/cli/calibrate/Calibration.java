@@ -11,6 +11,7 @@ import dev.dedalus.cost.Measurement;
 import dev.dedalus.cost.Meter;
 import dev.dedalus.cost.NodeWork;
 import dev.dedalus.cost.ProfileFit;
+import dev.dedalus.cost.Traffic;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import java.io.IOException;
@@ -53,7 +54,7 @@ public final class Calibration {
 
   private void measure(Microbenchmark benchmark, Path folder) throws IOException {
     Plan plan = benchmark.plan();
-    Measurement work = Meter.measure(plan.placement(), plan.workload().traffic());
+    Measurement work = Meter.measure(plan.placement(), Traffic.of(plan.workload()));
     try (InProcessCluster protocol = InProcessCluster.start(plan, folder)) {
       BenchOptions options =
           BenchOptions.of(benchmark.name(), "base", benchmark.outstanding())

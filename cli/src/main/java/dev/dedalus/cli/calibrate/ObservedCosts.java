@@ -2,12 +2,12 @@ package dev.dedalus.cli.calibrate;
 
 import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.ObservedLoad;
-import dev.dedalus.cost.ClientCalls;
-import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.cost.CostFactors;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.plan.ClientCalls;
+import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.Route;

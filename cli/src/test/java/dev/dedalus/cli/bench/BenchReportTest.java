@@ -3,7 +3,7 @@ package dev.dedalus.cli.bench;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.plan.ClientTransport;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -9,6 +9,7 @@ import dev.dedalus.cost.Meter;
 import dev.dedalus.cost.NodeWork;
 import dev.dedalus.cost.ProfileFit;
 import dev.dedalus.cost.ProfileJson;
+import dev.dedalus.cost.Traffic;
 import dev.dedalus.plan.Plan;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ class MicrobenchmarkTest {
     MachineProfile real = MachineProfile.SHIPPED;
     for (Microbenchmark benchmark : Microbenchmark.all()) {
       Plan plan = benchmark.plan();
-      Measurement measured = Meter.measure(plan.placement(), plan.workload().traffic());
+      Measurement measured = Meter.measure(plan.placement(), Traffic.of(plan.workload()));
       samples.add(sample(benchmark, measured.router(), true, real.ofRouters()));
       measured.instances().values().stream()
           .flatMap(List::stream)

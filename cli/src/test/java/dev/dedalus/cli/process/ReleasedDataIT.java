@@ -9,7 +9,6 @@ import dev.dedalus.cli.Outcome;
 import dev.dedalus.cli.input.InputReader;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.search.Planner;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -338,7 +337,7 @@ class ReleasedDataIT {
         InputReader.read(CliProcess.ROOT.resolve(recording.sample()), Map.of())
             .inputs()
             .orElseThrow();
-    return Planner.unestimated(inputs.program(), inputs.workload(), inputs.goals());
+    return Plan.unestimated(inputs.program(), inputs.workload(), inputs.goals());
   }
 
   private void requireLatestRevision(Running running, Recording recording) throws Exception {

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A plan that commit a7cf218 wrote, and that violates the condition {@code first-step}. */
 @Timeout(600)
-@Tag("slow-storage")
 class UnsafeFirstStepsIT {
   private static final Path FILES =
       CliProcess.ROOT.resolve("optimizer/src/test/resources/dev/dedalus");
@@ -27,6 +26,7 @@ class UnsafeFirstStepsIT {
   @TempDir private Path work = Path.of("");
 
   @Test
+  @Tag("slow-storage")
   void itsStepIsRefusedInANewPlan() throws Exception {
     Path steps =
         Files.writeString(
@@ -49,6 +49,7 @@ class UnsafeFirstStepsIT {
   }
 
   @Test
+  @Tag("slow-storage")
   void itStartsRestoresAndMigrates() throws Exception {
     String backup = work + "/ages.backup";
     try (Running running = Running.start(temporary, "--data", work + "/data", PLAN)) {

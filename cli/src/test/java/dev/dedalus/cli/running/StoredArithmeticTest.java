@@ -7,7 +7,6 @@ import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
@@ -39,7 +38,7 @@ class StoredArithmeticTest {
   }
 
   private static ArithmeticMode next(Inputs stored, Inputs read) {
-    Plan plan = Planner.unestimated(stored.program(), stored.workload(), stored.goals());
+    Plan plan = Plan.unestimated(stored.program(), stored.workload(), stored.goals());
     return new StoredData("data", 1, Optional.of(plan), Optional.empty())
         .adapt(read)
         .program()

@@ -5,7 +5,7 @@ import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.Comparison;
 import dev.dedalus.cli.bench.KeyDistribution;
 import dev.dedalus.cli.bench.ProcessWork;
-import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.plan.ClientTransport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

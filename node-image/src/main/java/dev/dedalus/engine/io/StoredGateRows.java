@@ -1,8 +1,8 @@
 package dev.dedalus.engine.io;
 
-import dev.dedalus.evaluate.gate.Journal;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.gate.Journal;
 import dev.dedalus.value.Fact;
 import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DurableRowSink;

@@ -2,7 +2,7 @@ package dev.dedalus.node.gate;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
-import dev.dedalus.evaluate.gate.KeyedUpstream;
+import dev.dedalus.gate.KeyedUpstream;
 import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.value.Fact;

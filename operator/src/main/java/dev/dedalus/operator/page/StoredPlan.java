@@ -3,6 +3,7 @@ package dev.dedalus.operator.page;
 import dev.dedalus.admin.watch.PlanOutline;
 import dev.dedalus.crds.resource.PackedPlan;
 import dev.dedalus.crds.resource.PlanPods;
+import dev.dedalus.plan.search.Planner;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.util.Optional;
@@ -44,7 +45,7 @@ final class StoredPlan {
     if (!isCompared) {
       isCompared = true;
       try {
-        written = PlanOutline.written(new PackedPlan(map).read());
+        written = Planner.baseline(new PackedPlan(map).read()).map(PlanOutline::of);
       } catch (IOException damaged) {
         return Optional.empty();
       }

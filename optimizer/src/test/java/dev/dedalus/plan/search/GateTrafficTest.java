@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.Meter;
+import dev.dedalus.cost.Traffic;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.NumberedVotes;
 import dev.dedalus.plan.Programs;
@@ -75,7 +76,7 @@ class GateTrafficTest {
 
   private static NodeGroups nodes(Placement placement, MachineProfile profile) {
     Workload workload = Workload.equalShares(placement.program());
-    Loads loads = Loads.of(Meter.measure(placement, workload.traffic()), profile);
+    Loads loads = Loads.of(Meter.measure(placement, Traffic.of(workload)), profile);
     return NodeGroups.of(placement, loads, profile, PartitionLocality.of(placement, workload));
   }
 }

@@ -79,7 +79,7 @@ class ShardSearchTest {
     for (Goals goals : List.of(Goals.NONE, Aims.pods(4), Aims.throughput(10))) {
       assertEquals(onePartition, steps(planned(STORE, stored(goals, 16))));
       assertEquals(onePartition, steps(Planner.base(STORE, workload, stored(goals, 16))));
-      assertEquals(onePartition, steps(Planner.unestimated(STORE, workload, stored(goals, 16))));
+      assertEquals(onePartition, steps(Plan.unestimated(STORE, workload, stored(goals, 16))));
     }
     assertEquals(16, shards(Aims.pods(24).withShards(new ShardBounds(16, 2))));
     assertEquals(onePartition, steps(unreachable(stored(Aims.pods(3), 16)).best()));

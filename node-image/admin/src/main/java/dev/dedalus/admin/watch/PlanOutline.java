@@ -3,12 +3,9 @@ package dev.dedalus.admin.watch;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.encoding.Json;
-import dev.dedalus.evaluate.StepException;
-import dev.dedalus.function.FunctionException;
 import dev.dedalus.placement.ShardRange;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
-import dev.dedalus.plan.search.Planner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,18 +61,9 @@ public record PlanOutline(
   /** A relation that travels from a part to a part. */
   public record Route(String relation, String from, String to) {}
 
-  /**
-   * What the program of a plan would bring as written, behind as many routers. That takes as long
-   * as a small search for plans.
-   *
-   * @return empty if the plan is that, or the load of the program cannot be told
-   */
-  public static Optional<PlanOutline> written(Plan plan) {
-    try {
-      return plan.steps().isEmpty() ? Optional.empty() : read(PlanJson.write(Planner.base(plan)));
-    } catch (StepException | FunctionException busy) {
-      return Optional.empty();
-    }
+  /** Returns the outline of a plan. */
+  public static PlanOutline of(Plan plan) {
+    return read(PlanJson.write(plan)).orElseThrow();
   }
 
   /** The name of a node's part, by that of the node. */

@@ -1,0 +1,47 @@
+package dev.dedalus.cost;
+
+import dev.dedalus.plan.Route;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a request makes the nodes of a placement do, counted in a simulated run ({@link Meter}).
+ *
+ * @param instances by part, the work of each logical instance, all its partitions together
+ * @param messages how many a request causes, by sender (a part, or {@link Route#CLIENT}) and
+ *     relation
+ * @param derived how many facts a request makes rules derive, by part and the rule's id, on all
+ *     instances together
+ * @param router what a request makes all routers do together
+ * @param timers the work of periodic timers, which {@link Loads} adds
+ * @param truncated whether the simulation has reached its limits, so that the counts are too low
+ */
+public record Measurement(
+    SortedMap<String, List<NodeWork>> instances,
+    SortedMap<String, SortedMap<String, Double>> messages,
+    SortedMap<String, SortedMap<String, Double>> derived,
+    NodeWork router,
+    List<TimerWork> timers,
+    boolean truncated) {
+
+  public Measurement {
+    timers = List.copyOf(timers);
+    instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
+    messages = Collections.unmodifiableSortedMap(new TreeMap<>(messages));
+    derived = Collections.unmodifiableSortedMap(new TreeMap<>(derived));
+  }
+
+  /** How many messages of a relation a sender sends for a request. */
+  public double messages(String sender, String relation) {
+    SortedMap<String, Double> sent = messages.get(sender);
+    return sent == null ? 0 : sent.getOrDefault(relation, 0.0);
+  }
+
+  /** Returns how many rules of a part have derived a fact. */
+  public long activeRules(String part) {
+    SortedMap<String, Double> rules = derived.get(part);
+    return rules == null ? 0 : rules.values().stream().filter(facts -> facts > 0).count();
+  }
+}

@@ -1,0 +1,56 @@
+package dev.dedalus.cost;
+
+import dev.dedalus.plan.Workload;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * What clients send while costs are measured.
+ *
+ * @param kinds of requests; none: only timers run
+ * @param entry the instance, modulo their number, that receives all requests declared {@code to
+ *     any}; if absent, the instances take turns
+ */
+public record Traffic(List<Kind> kinds, OptionalInt entry) {
+  public Traffic {
+    kinds = List.copyOf(kinds);
+  }
+
+  /** Creates traffic that all instances receive in turn. */
+  public Traffic(List<Kind> kinds) {
+    this(kinds, OptionalInt.empty());
+  }
+
+  /** Returns the traffic of a workload. */
+  public static Traffic of(Workload workload) {
+    return new Traffic(
+        workload.requests().stream()
+            .map(load -> new Kind(load.name(), load.share(), load.payloadBytes()))
+            .toList());
+  }
+
+  /** Returns this traffic with one instance as its entry, as for the requests of one shard. */
+  public Traffic enteringAt(int instance) {
+    return new Traffic(kinds, OptionalInt.of(instance));
+  }
+
+  /**
+   * A kind of request.
+   *
+   * @param request its name
+   * @param share relative to the others, above 0
+   * @param payloadBytes of each field of type bytes or string
+   */
+  public record Kind(String request, double share, int payloadBytes) {}
+
+  /** Bytes of a field of type bytes or string, the mean over all requests. */
+  double meanPayloadBytes() {
+    double shares = 0;
+    double bytes = 0;
+    for (Kind kind : kinds) {
+      shares += kind.share();
+      bytes += kind.share() * kind.payloadBytes();
+    }
+    return shares == 0 ? 0 : bytes / shares;
+  }
+}

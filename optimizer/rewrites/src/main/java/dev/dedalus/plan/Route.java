@@ -1,0 +1,62 @@
+package dev.dedalus.plan;
+
+import dev.dedalus.placement.Placement;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Where messages of a relation go from one part.
+ *
+ * @param from a part, or {@code client}
+ * @param to a part, or {@code client}
+ * @param key names of the columns that decide the partition; empty unless the kind is {@code KEY},
+ *     or {@code SHARD} for a request
+ */
+public record Route(String relation, String from, String to, Kind kind, List<String> key) {
+  /** Stands for clients among senders and receivers. */
+  public static final String CLIENT = "client";
+
+  public Route {
+    key = List.copyOf(key);
+  }
+
+  /** For people: how the partition is found; empty where there is one, or it is known. */
+  public String choice() {
+    return switch (kind) {
+      case KEY -> "by " + String.join(", ", key);
+      case SHARD -> key.isEmpty() ? "" : "by shard of " + key.getFirst();
+      case ANY -> "anywhere";
+      case ALL -> "to all";
+      case DESIGNATED, SESSION -> "";
+    };
+  }
+
+  /** What decides the physical node of a logical one. */
+  public enum Kind {
+    /** The message's key. */
+    KEY,
+    /** The shard of the message, which for a request is the shard of its key. */
+    SHARD,
+    /** Nothing: any partition will do. */
+    ANY,
+    /** Nothing: every partition gets it. */
+    ALL,
+    /** There is one. */
+    DESIGNATED,
+    /** The client's session. */
+    SESSION;
+
+    /** As plans write it. */
+    String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Whether the messages are own arrivals of a part behind a keyed gate. */
+  public boolean waitsForBarrier(Placement placement) {
+    return placement
+        .keyedGateTo(to)
+        .filter(gate -> !gate.channels().contains(relation))
+        .isPresent();
+  }
+}

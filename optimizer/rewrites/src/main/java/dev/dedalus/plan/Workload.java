@@ -1,0 +1,68 @@
+package dev.dedalus.plan;
+
+import dev.dedalus.semantics.CheckedProgram;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+
+/**
+ * What clients send.
+ *
+ * @param requests each with a share above 0; requests that are not listed are not sent
+ * @param clients the number of sessions that share the load, if it is known
+ */
+public record Workload(List<RequestLoad> requests, OptionalInt clients, ClientCalls calls) {
+  /** The greatest number of clients that a workload can state. */
+  public static final int CLIENTS_MAX = 1_000_000;
+
+  /** Bytes of a field of type bytes or string where nothing else is said. */
+  public static final int PAYLOAD_BYTES = 16;
+
+  public Workload {
+    requests = List.copyOf(requests);
+  }
+
+  public Workload(List<RequestLoad> requests, OptionalInt clients) {
+    this(requests, clients, ClientCalls.BINARY);
+  }
+
+  public Workload(List<RequestLoad> requests) {
+    this(requests, OptionalInt.empty());
+  }
+
+  /**
+   * A kind of request.
+   *
+   * @param share relative to the others
+   * @param payloadBytes of each field of type bytes or string
+   * @param keyed whether each has an idempotency key
+   */
+  public record RequestLoad(String name, double share, int payloadBytes, boolean keyed) {
+    public RequestLoad(String name, double share, int payloadBytes) {
+      this(name, share, payloadBytes, false);
+    }
+  }
+
+  /** Returns the share of the requests that have an idempotency key. */
+  public double keyedShare() {
+    return share(RequestLoad::keyed);
+  }
+
+  /** Returns the share of a request, from 0 to 1. */
+  public double share(String name) {
+    return share(request -> request.name().equals(name));
+  }
+
+  private double share(Predicate<RequestLoad> kinds) {
+    double some = requests.stream().filter(kinds).mapToDouble(RequestLoad::share).sum();
+    return some == 0 ? 0 : some / requests.stream().mapToDouble(RequestLoad::share).sum();
+  }
+
+  /** All requests of a program, equally often. */
+  public static Workload equalShares(CheckedProgram program) {
+    return new Workload(
+        program.requests().stream()
+            .map(request -> new RequestLoad(request.relation(), 1, PAYLOAD_BYTES))
+            .toList());
+  }
+}

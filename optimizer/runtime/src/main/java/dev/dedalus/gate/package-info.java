@@ -1,0 +1,22 @@
+/**
+ * The protocol of a keyed gate, without I/O or threads (docs/internals/gates.md). Nodes and the
+ * simulator both run it.
+ *
+ * <pre>
+ * upstream                              partition
+ *    RESENT .. RESENT, OUTBOX_END  -->               only at a logged gate, after each start
+ *                                  &lt;--  RECOVERED    after the replay is durable
+ *    BATCH, BATCH                  -->
+ *                                  &lt;--  BARRIER      its own arrivals wait
+ *    BATCH, MARKER                 -->               it may take those arrivals
+ *                                  &lt;--  TAKEN        once for each pass
+ * </pre>
+ *
+ * The host of each end must deliver messages in order, and send them only after the changes that
+ * the end has passed to its {@link dev.dedalus.gate.Journal} are durable, together with those of
+ * the steps so far. Both ends are created again for each incarnation of their restart group.
+ */
+@NullMarked
+package dev.dedalus.gate;
+
+import org.jspecify.annotations.NullMarked;
