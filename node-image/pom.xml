@@ -114,7 +114,8 @@
       <dependencies>
         <dependency>
           <groupId>dev.dedalus</groupId>
-          <artifactId>planner</artifactId>
+          <artifactId>optimizer</artifactId>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>

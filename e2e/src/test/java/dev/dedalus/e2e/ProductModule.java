@@ -32,7 +32,7 @@ enum ProductModule {
   SIMULATOR(
       List.of(RUNTIME, REWRITES),
       "simulation.network",
-      "trace",
+      "simulation trace",
       "testing.service",
       "testing testing.sharding"),
   PLANNER(List.of(SIMULATOR), "cost plan.candidates", "plan.search", "plan.explain"),

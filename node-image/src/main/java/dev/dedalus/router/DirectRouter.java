@@ -1,32 +1,21 @@
 package dev.dedalus.router;
 
-import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.frame.RowCodec;
-import dev.dedalus.frame.WireInput;
-import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.ClientCounters;
-import dev.dedalus.router.request.NodeLinks;
-import dev.dedalus.router.request.ProgramCatalogue;
 import dev.dedalus.router.request.RouterLimits;
-import dev.dedalus.router.request.RouterLinks;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.Declaration;
-import dev.dedalus.transport.RouterChannels;
-import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.deployment.DeploymentId;
 import dev.dedalus.value.Fact;
-import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.channel.EventLoop;
 import java.security.SecureRandom;
@@ -63,13 +52,12 @@ public final class DirectRouter implements AutoCloseable {
       DeploymentId deployment,
       Consumer<Message> nodes) {
     this.program = placement.program();
-    Catalogue catalogue = ProgramCatalogue.of(program);
-
-    Links links =
-        new Links(
+    RowLinks links =
+        new RowLinks(
             program,
-            catalogue,
-            message -> {
+            System::nanoTime,
+            (_, _) -> true,
+            (_, message) -> {
               if (!isRetired) {
                 nodes.accept(message);
               }
@@ -96,45 +84,6 @@ public final class DirectRouter implements AutoCloseable {
             0,
             TimerWheel.TICK_MILLIS,
             TimeUnit.MILLISECONDS);
-  }
-
-  private record Links(CheckedProgram program, Catalogue catalogue, Consumer<Message> nodes)
-      implements NodeLinks, RouterLinks {
-    @Override
-    public long passNanos() {
-      return System.nanoTime();
-    }
-
-    @Override
-    public NodeLinks.Link to(PhysicalNode node, String relation, int shard) {
-      RowCodec codec =
-          new RowCodec(
-              program.global(relation).columns().stream().map(Relation.Column::type).toList(),
-              catalogue.instances());
-      return new NodeLinks.Link() {
-        @Override
-        public void send(RowBytes row) {
-          nodes.accept(
-              new Message(
-                  relation, node.logical(), codec.row(new WireInput(row.array(), 0, row.size()))));
-        }
-
-        @Override
-        public boolean isOpen() {
-          return true;
-        }
-      };
-    }
-
-    @Override
-    public void send(int router, Relation relation, Row row) {
-      throw new IllegalStateException("there is no router " + router);
-    }
-
-    @Override
-    public RouterChannels.State watch(int router) {
-      return RouterChannels.State.DOWN;
-    }
   }
 
   /** Binds the client port, and returns it. The future fails if the port is in use. */

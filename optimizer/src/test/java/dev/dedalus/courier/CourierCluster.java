@@ -207,7 +207,9 @@ final class CourierCluster {
       spaces.stream()
           .filter(space -> space.isWanted || random.nextInt(20) == 0)
           .forEach(StaleSpace::update);
-      servers.shards().takeNotices().forEach(this::receive);
+      servers.shards().takeNotices().stream()
+          .filter(notice -> servers.shards().isForRouter(notice.reply()))
+          .forEach(this::receive);
       afterExchange.run();
     }
   }

@@ -8,6 +8,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.simulation.Fingerprint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

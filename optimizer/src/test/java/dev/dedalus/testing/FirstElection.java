@@ -6,6 +6,7 @@ import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.library.RaftVariant;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.simulation.NodeTimers;
 import dev.dedalus.simulation.network.ManualScheduling;
 import dev.dedalus.testing.Action.NodeChange;
 import dev.dedalus.value.Value.NodeValue;
@@ -70,8 +71,8 @@ final class FirstElection {
     return setups.get(Math.floorMod(seed, setups.size()));
   }
 
-  Execution.Outcome run(long seed) {
-    return Execution.run(setup(seed), start(seed), Narration.NONE, faults(seed));
+  TestRun.Outcome run(long seed) {
+    return TestRun.run(setup(seed), start(seed), Narration.NONE, faults(seed));
   }
 
   List<String> trace(long seed) {
@@ -82,11 +83,11 @@ final class FirstElection {
     return new Schedule(seed % 3 == 0 ? 2 : 1, Math.floorMod(seed, 1 << 14), List.of());
   }
 
-  private static Consumer<Execution> faults(long seed) {
+  private static Consumer<TestRun> faults(long seed) {
     return execution -> new Run(execution, new SplittableRandom(seed)).execute();
   }
 
-  private record Run(Execution run, SplittableRandom random) {
+  private record Run(TestRun run, SplittableRandom random) {
     void execute() {
       boolean isPaxos = !nodes("acceptor").isEmpty();
       boolean refounds = isPaxos && random.nextInt(6) == 0;
@@ -103,7 +104,7 @@ final class FirstElection {
         if (random.nextBoolean()) {
           interrupt(shuffled(nodes(isPaxos ? "proposer" : "server")).getFirst());
         }
-        int eventsMax = BURST_EVENTS_PER_PROCESS * run.cluster.processes().size();
+        int eventsMax = BURST_EVENTS_PER_PROCESS * run.execution.processes().size();
         new RandomScheduler(run, scope, random).run(1 + random.nextInt(eventsMax));
       }
       if (isPaxos && !hasStarted() && random.nextBoolean()) {
@@ -117,8 +118,8 @@ final class FirstElection {
     /** Lets a candidate's election timer expire, and may restart it with its messages in flight. */
     private void interrupt(NodeValue candidate) {
       for (int left = 1 + random.nextInt(TIMEOUTS_MAX); left > 0; left--) {
-        IntStream.range(0, run.cluster.processes().size())
-            .filter(process -> run.cluster.processes().get(process).node.equals(candidate))
+        IntStream.range(0, run.execution.processes().size())
+            .filter(process -> run.execution.processes().get(process).node.equals(candidate))
             .forEach(this::fireElectionTimer);
       }
       if (random.nextBoolean()) {
@@ -128,7 +129,7 @@ final class FirstElection {
     }
 
     private void fireElectionTimer(int process) {
-      List<NodeTimers.Timer> armed = run.cluster.processes().get(process).timers.armed();
+      List<NodeTimers.Timer> armed = run.execution.processes().get(process).timers.armed();
       List<Pick> timers =
           IntStream.range(0, armed.size())
               .filter(index -> armed.get(index).arrival().relation().endsWith("watch"))
@@ -143,7 +144,7 @@ final class FirstElection {
     }
 
     private void awaitService() {
-      run.finish((long) PROGRESS_STEPS_PER_PROCESS * run.cluster.processes().size());
+      run.finish((long) PROGRESS_STEPS_PER_PROCESS * run.execution.processes().size());
     }
 
     /** This is the state after a migration that lowers f. */
@@ -161,7 +162,7 @@ final class FirstElection {
     /** The scheduler leaves a node down only after all nodes were ready. */
     private boolean hasStarted() {
       return run.faults.down().stream().anyMatch(node -> !run.faults.allows(NodeChange.START, node))
-          || run.cluster.network().networks().stream()
+          || run.execution.network().networks().stream()
               .allMatch(shard -> run.setup.nodes.stream().allMatch(shard::isReady));
     }
 

@@ -66,7 +66,7 @@ class FirstElectionTest {
     long shardedRuns = 0;
     do {
       long seed = FIRST_SEED + runs++;
-      Execution.Outcome outcome = election.run(seed);
+      TestRun.Outcome outcome = election.run(seed);
       shardedRuns += outcome.coverage().sharded ? 1 : 0;
       outcome.coverage().faults.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
       if (outcome.violation().isPresent()) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.library.LibrarySources;
+import dev.dedalus.simulation.History;
 import dev.dedalus.simulation.network.InFlight;
 import dev.dedalus.simulation.network.ManualScheduling;
 import dev.dedalus.testing.Action.NodeChange;
@@ -98,28 +99,28 @@ class PaxosElectionTest {
   }
 
   private static Optional<String> violation(TestSetup setup, int shards, Consumer<Group> faults) {
-    Consumer<Execution> script =
+    Consumer<TestRun> script =
         run -> {
           faults.accept(new Group(run));
-          run.finish((long) PROGRESS_STEPS_PER_PROCESS * run.cluster.processes().size());
+          run.finish((long) PROGRESS_STEPS_PER_PROCESS * run.execution.processes().size());
         };
     return execute(setup, shards, script);
   }
 
-  private static Optional<String> execute(TestSetup setup, int shards, Consumer<Execution> script) {
-    return Execution.run(setup, new Schedule(shards, 1, List.of()), Narration.NONE, script)
+  private static Optional<String> execute(TestSetup setup, int shards, Consumer<TestRun> script) {
+    return TestRun.run(setup, new Schedule(shards, 1, List.of()), Narration.NONE, script)
         .violation()
         .map(Violation::check);
   }
 
   private static final class Group {
-    private final Execution run;
+    private final TestRun run;
     private final List<NodeValue> proposers;
     private final List<NodeValue> acceptors;
     private final List<NodeValue> replicas;
     private final int f;
 
-    Group(Execution run) {
+    Group(TestRun run) {
       this.run = run;
       this.proposers = run.setup.program.component("proposer").nodes();
       this.acceptors = run.setup.program.component("acceptor").nodes();
@@ -194,7 +195,7 @@ class PaxosElectionTest {
 
     private void submit(int client, String request, List<Value> columns) {
       Fact fact = History.withClient(request, run.setup.clients.generated(client), columns);
-      run.history.send(fact, Optional.empty(), 0);
+      run.history.send(run.history.call(fact, Optional.empty()), 0);
       ManualScheduling first = process(proposers.getFirst());
       first.deliver(List.copyOf(first.waiting()), List.of(), ManualScheduling.FORGET_ALL);
     }
@@ -310,7 +311,7 @@ class PaxosElectionTest {
     }
 
     private ManualScheduling process(NodeValue node) {
-      return run.cluster.processes().stream()
+      return run.execution.processes().stream()
           .filter(process -> process.node.equals(node))
           .findFirst()
           .orElseThrow()

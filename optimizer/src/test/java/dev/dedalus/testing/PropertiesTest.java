@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Properties, clocks and generated clients in plain runs, which inject no faults. */
 class PropertiesTest {
-  private static final int SEEDS = 20;
+  private static final int SEEDS = 60;
 
   private static final String CELL =
       """

@@ -1,8 +1,8 @@
 package dev.dedalus.cost;
 
 /**
- * Batches: a read or write of a socket, with its share of the step in between. All requests that
- * are under way share them.
+ * The cost of socket reads and writes, each with its share of a step. All outstanding requests
+ * share them.
  */
 record BatchCost() implements CostTerm {
   @Override

@@ -1,6 +1,6 @@
 package dev.dedalus.cost;
 
-/** Bytes: copying and checksums of what messages carry, at either end. */
+/** The cost of copying and checksumming the bytes of messages, at both ends. */
 record ByteCost() implements CostTerm {
   @Override
   public String unit() {

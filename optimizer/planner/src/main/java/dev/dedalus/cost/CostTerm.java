@@ -22,12 +22,12 @@ public sealed interface CostTerm
     return all().stream().mapToDouble(term -> term.price(work, profile)).sum();
   }
 
-  /** What is counted, in the plural: {@code messages}. */
+  /** Returns the plural name of the unit, such as {@code messages}. */
   String unit();
 
-  /** How many of them a request takes. */
+  /** Returns the number of units for each request. */
   double amount(NodeWork work);
 
-  /** What they cost, in microseconds. */
+  /** Returns the cost of the work, in microseconds. */
   double price(NodeWork work, MachineProfile profile);
 }

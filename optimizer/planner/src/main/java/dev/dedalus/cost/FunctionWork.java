@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the functions take that a rule calls for each fact that it derives, in facts. */
+/** The cost of the functions that a rule calls for each derived fact, measured in facts. */
 final class FunctionWork {
   private FunctionWork() {}
 
-  /** What does not depend on the receiver of a message is computed once for all of them. */
+  /**
+   * A result that does not depend on the receiver of a message is computed once for all receivers.
+   */
   static double of(CheckedProgram program, Rule rule) {
     double alike = receivers(program, rule);
     Optional<String> receiver = receiver(rule);
@@ -48,14 +50,14 @@ final class FunctionWork {
     return called;
   }
 
-  /** Of a function; 0 for a relation. */
+  /** Returns the cost of a function, or 0 for a relation. */
   private static double cost(CheckedProgram program, String name) {
     return program.functions().containsKey(name)
         ? FunctionRegistry.INSTALLED.find(name).map(ProgramFunction::cost).orElse(0.0)
         : 0;
   }
 
-  /** The variable that says who gets a message. */
+  /** Returns the variable that holds the receiver of a message. */
   private static Optional<String> receiver(Rule rule) {
     return rule.head()
         .location()
@@ -63,7 +65,7 @@ final class FunctionWork {
         .map(location -> ((Term.Variable) location).name());
   }
 
-  /** How many nodes get the same message: all of a component, or one. */
+  /** Returns the number of nodes that receive the same message: all of a component, or one. */
   private static int receivers(CheckedProgram program, Rule rule) {
     return receiver(rule).stream()
         .flatMap(name -> program.components().stream().filter(one -> isAnyOf(rule, one, name)))

@@ -9,13 +9,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a request costs each part and the routers, before anything is partitioned, and without reads
- * and writes of sockets: these depend on how many nodes there are.
+ * The CPU time per request of each part and of the routers, before partitioning. It excludes socket
+ * operations, which depend on the number of nodes.
  *
  * @param parts by name
  * @param router all routers together
- * @param callMicros what HTTP costs all routers in addition
- * @param measured what it was counted from
+ * @param callMicros the additional cost of HTTP on all routers
+ * @param measured the underlying counts
  * @param factors by the name of a part; they are not yet applied to the other components of this
  *     record
  */
@@ -81,7 +81,7 @@ public record Loads(
     return load;
   }
 
-  /** What a request costs all nodes and routers together, in microseconds. */
+  /** Returns the CPU time per request of all nodes and routers together, in microseconds. */
   public double totalMicros() {
     double sum = factors.of(CostFactors.ROUTER) * (router.totalMicros() + callMicros);
     for (Map.Entry<String, PartLoad> part : parts.entrySet()) {

@@ -1,9 +1,8 @@
 package dev.dedalus.cost;
 
 /**
- * Rows that a node writes to its log, and forcing them to disk. A node does that once for all that
- * a step has changed, and what arrives meanwhile waits for the next step: so requests that are
- * under way share it.
+ * The cost of WAL records and fsyncs. A node fsyncs once for each step, so outstanding requests
+ * share that cost.
  */
 record LogCost() implements CostTerm {
   @Override

@@ -1,21 +1,20 @@
 package dev.dedalus.cost;
 
 /**
- * What things cost on a machine, in microseconds of one core.
+ * The coefficients of the cost model for one machine, in microseconds of one core.
  *
- * @param batchMicros a read or write of a socket, with its share of a step
- * @param messageMicros a message that a node takes from its connections, or hands to them
- * @param gateMicros what it costs more if it goes through a gate, at either end
- * @param byteMicros a byte of a message, at either end
- * @param rowMicros a row of each kind that a rule derives
- * @param tickMicros a tick, without the rows in it
- * @param loggedMicros a row that a node writes to its log
- * @param forceMicros all that a node does to force its log to disk while the requests that are
- *     under way come by once
- * @param routerMessageMicros a message that a router takes or hands on, from or to either side
- * @param httpCallMicros what a single HTTP call costs a router beyond a binary request
- * @param outstanding requests that are under way at once, and share batches
- * @param skew how much more the busiest partition of a part gets than an even share; 1: nothing
+ * @param batchMicros a socket read or write, with its share of a step
+ * @param messageMicros a message that a node receives or sends
+ * @param gateMicros the additional cost of a message through a gate, at each end
+ * @param byteMicros a byte of a message, at each end
+ * @param rowMicros a derived row of each kind
+ * @param tickMicros a tick, without its rows
+ * @param loggedMicros a row in the WAL
+ * @param forceMicros the fsyncs of a node while each outstanding request passes it once
+ * @param routerMessageMicros a message that a router receives or sends, on either side
+ * @param httpCallMicros the additional cost of a single HTTP call over a binary request
+ * @param outstanding the number of concurrent requests, which share batches
+ * @param skew the load of a part's busiest partition, relative to an even share
  * @param factors the corrections for one program, which a profile's file does not hold
  */
 public record MachineProfile(
@@ -36,9 +35,8 @@ public record MachineProfile(
   private static final double BATCHES_PER_HTTP_CALL = 2;
 
   /**
-   * Measured on two virtual cores, for planning where nothing else was measured:
-   * docs/internals/planner.md says how. Plans need how much more one thing costs than another, less
-   * how much.
+   * The default profile, measured on two virtual cores (docs/internals/planner.md). A plan depends
+   * more on the ratios of the coefficients than on their values.
    */
   public static final MachineProfile SHIPPED =
       new MachineProfile(
@@ -86,8 +84,8 @@ public record MachineProfile(
   }
 
   /**
-   * A profile that knows one kind of fact and one of message: other rows, ticks and gates cost as
-   * many times as much as they do in the shipped one.
+   * Creates a profile from one cost for facts and one for messages. Other rows, ticks and gates
+   * keep their ratios from the shipped profile.
    */
   public MachineProfile(
       double batchMicros,
@@ -120,9 +118,9 @@ public record MachineProfile(
   }
 
   /**
-   * The same where nodes and routers cost so many times as much.
+   * Returns this profile with the costs of nodes and routers multiplied by factors.
    *
-   * @param busiest how much more than an even share the busiest partition gets
+   * @param busiest the load of the busiest partition, relative to an even share
    */
   public MachineProfile times(double nodes, double routers, double busiest) {
     return new MachineProfile(
@@ -159,7 +157,7 @@ public record MachineProfile(
         others);
   }
 
-  /** The prices of a router: its messages are not a node's. */
+  /** Returns the profile of a router, whose messages have their own cost. */
   public MachineProfile ofRouters() {
     return new MachineProfile(
         batchMicros,

@@ -7,14 +7,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a request makes the nodes of a placement do, counted in a simulated run ({@link Meter}).
+ * The work per request on the nodes of a placement, counted in a simulation ({@link Meter}).
  *
  * @param instances by part, the work of each logical instance, all its partitions together
- * @param messages how many a request causes, by sender (a part, or {@link Route#CLIENT}) and
- *     relation
- * @param derived how many facts a request makes rules derive, by part and the rule's id, on all
- *     instances together
- * @param router what a request makes all routers do together
+ * @param messages the number per request, by sender (a part, or {@link Route#CLIENT}) and relation
+ * @param derived the facts per request on all instances, by part and the rule's id
+ * @param router the work of all routers together
  * @param timers the work of periodic timers, which {@link Loads} adds
  * @param truncated whether the simulation has reached its limits, so that the counts are too low
  */

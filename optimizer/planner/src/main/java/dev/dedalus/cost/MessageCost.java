@@ -1,8 +1,7 @@
 package dev.dedalus.cost;
 
 /**
- * Messages: encoding them, and reading them into what rules join. At a gate they are also numbered,
- * kept and confirmed.
+ * The cost of encoding and decoding messages. A gate also numbers, retains and acknowledges them.
  */
 record MessageCost() implements CostTerm {
   @Override

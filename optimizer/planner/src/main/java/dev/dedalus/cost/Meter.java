@@ -18,11 +18,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Counts what a request makes each node of a placement do. Every part runs with one partition,
- * whatever the placement says: how many there are does not change what they do together.
+ * Counts the work per request on each node of a placement. Every part runs with one partition,
+ * because partitioning does not change a part's total work.
  */
 public final class Meter {
-  /** So many ticks a step may take whatever it holds; its requests share them. */
+  /** The number of ticks that any step may take, and that its requests share. */
   private static final int TICKS_SHARED = 5;
 
   private final Placement placement;
@@ -49,10 +49,11 @@ public final class Meter {
   }
 
   /**
-   * The same.
+   * Measures a placement, and reports its progress.
    *
-   * @param beforeStep runs before every step of a node; what it throws ends the measurement
-   * @param listener hears of finished steps and lost messages
+   * @param beforeStep runs before every step of a node, and can end the measurement with an
+   *     exception
+   * @param listener receives the finished steps and the lost messages
    */
   public static Measurement measure(
       Placement placement, Traffic traffic, Runnable beforeStep, NetworkListener listener) {
@@ -180,7 +181,7 @@ public final class Meter {
         .isPresent();
   }
 
-  /** Rows that stay on the node, and what functions are called for. */
+  /** Returns the work for rows that stay on the node, and for function calls. */
   private RowKindVector derived(PhysicalNode node, Cardinalities.NodeCounts nodeCounts) {
     Part part = placement.part(node.part());
     RuleWork work = new RuleWork(placement, part);
@@ -191,7 +192,7 @@ public final class Meter {
     return rows;
   }
 
-  /** Facts of relations that the node finds again after a crash. */
+  /** Counts the derived facts of durable relations. */
   private long logged(PhysicalNode node, Cardinalities.NodeCounts nodeCounts) {
     if (!placement.program().durable()) {
       return 0;
@@ -209,7 +210,7 @@ public final class Meter {
     counts.computeIfAbsent(of, none -> new TreeMap<>()).merge(what, number, Double::sum);
   }
 
-  /** A message that a router takes from a client or a node, and hands on. */
+  /** Counts a message that a router receives from a client or a node, and forwards. */
   private void atRouters(double received, double sent, Relation relation) {
     router =
         NodeWork.of(

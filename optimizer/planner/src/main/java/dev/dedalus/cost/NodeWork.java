@@ -1,18 +1,17 @@
 package dev.dedalus.cost;
 
 /**
- * What a physical node does for a request, on average over all requests of a protocol.
+ * The mean work of a physical node for each request of a protocol.
  *
  * @param received messages, requests and timers that arrive
- * @param sent messages, replies included; each destination counts
- * @param gated those of both that go through a gate
- * @param bytes of the messages received and sent
- * @param rows that rules derive
- * @param ticks that a request takes for itself, however many share its step
- * @param logged rows that the node's log has
- * @param batches reads and writes of sockets for a request that is alone; those that are under way
- *     together share them
- * @param forces of the log to disk for a request that is alone; they are shared likewise
+ * @param sent messages and replies, once for each destination
+ * @param gated the received and sent messages that pass a gate
+ * @param bytes the size of the received and sent messages
+ * @param rows the derived rows
+ * @param ticks the ticks that a request does not share with others in its step
+ * @param logged the rows in the WAL
+ * @param batches the socket reads and writes of a lone request; outstanding requests share them
+ * @param forces the fsyncs of a lone request, which are shared too
  */
 public record NodeWork(
     double received,
@@ -24,20 +23,20 @@ public record NodeWork(
     double logged,
     double batches,
     double forces) {
-  /** Nothing. */
+  /** No work. */
   public static final NodeWork NONE = of(0, 0, 0);
 
-  /** Messages alone, each of which is a batch if it is alone. */
+  /** Returns the work of messages alone. For a lone request, each message is a batch. */
   public static NodeWork of(double received, double sent, double bytes) {
     return new NodeWork(received, sent, 0, bytes, RowKindVector.NONE, 0, 0, received + sent, 0);
   }
 
-  /** The same, where so many of the messages go through a gate. */
+  /** Returns this work with a number of messages that pass a gate. */
   public NodeWork gating(double messages) {
     return new NodeWork(received, sent, messages, bytes, rows, ticks, logged, batches, forces);
   }
 
-  /** The same with what rules do. */
+  /** Returns this work with that of the rules. */
   public NodeWork deriving(RowKindVector derived, double ownTicks, double loggedRows) {
     return new NodeWork(
         received,
@@ -51,7 +50,7 @@ public record NodeWork(
         Math.min(1, loggedRows));
   }
 
-  /** The same in another number of batches. */
+  /** Returns this work with another number of batches. */
   public NodeWork in(double others) {
     return new NodeWork(received, sent, gated, bytes, rows, ticks, logged, others, forces);
   }

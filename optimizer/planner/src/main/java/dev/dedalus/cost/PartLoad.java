@@ -1,15 +1,15 @@
 package dev.dedalus.cost;
 
 /**
- * What a request costs a part, or the routers.
+ * The CPU time per request of a part, or of the routers.
  *
  * @param busiest the work of the busiest logical instance, all its partitions together
- * @param instanceMicros what that costs if it is one node, without reads and writes of sockets
- * @param totalMicros what all instances cost together, likewise
- * @param instances how many logical instances there are; of routers 1
+ * @param instanceMicros the cost of that work on one node, without socket operations
+ * @param totalMicros the cost of all instances together, without socket operations
+ * @param instances the number of logical instances; 1 for the routers
  */
 public record PartLoad(NodeWork busiest, double instanceMicros, double totalMicros, int instances) {
-  /** Which part of what all instances do the busiest does. */
+  /** Returns the busiest instance's share of the work of all instances. */
   public double busiestPart() {
     return totalMicros == 0 ? 1 : instanceMicros / totalMicros;
   }

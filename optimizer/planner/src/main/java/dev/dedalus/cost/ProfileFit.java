@@ -3,8 +3,8 @@ package dev.dedalus.cost;
 import java.util.List;
 
 /**
- * Finds the prices at which the work of nodes costs what it was measured to: non-negative least
- * squares of the relative errors, one price after the other until none changes.
+ * Fits the coefficients of a profile to measured CPU times. It minimizes the squared relative
+ * errors by coordinate descent, with non-negative coefficients.
  */
 public final class ProfileFit {
   private static final int PRICES = 12;
@@ -12,18 +12,18 @@ public final class ProfileFit {
   private static final double SMALL = 1e-9;
 
   /**
-   * A node that was measured.
+   * The measurement of one node.
    *
-   * @param work what a request made it do
-   * @param isRouter whether it has the prices of routers
-   * @param outstanding requests that were under way
-   * @param micros what a request took it, above 0
+   * @param work its work per request
+   * @param isRouter whether the coefficients of routers apply
+   * @param outstanding the number of concurrent requests
+   * @param micros its CPU time per request, above 0
    */
   public record Sample(NodeWork work, boolean isRouter, int outstanding, double micros) {}
 
   private ProfileFit() {}
 
-  /** The profile, for so many requests under way, without skew. */
+  /** Returns the fitted profile for a number of outstanding requests, without skew. */
   public static MachineProfile of(List<Sample> samples, int outstanding) {
     double[][] amounts = new double[samples.size()][PRICES];
     for (int i = 0; i < amounts.length; i++) {
@@ -56,7 +56,7 @@ public final class ProfileFit {
         1);
   }
 
-  /** The prices at which each row comes as near to 1 as possible. */
+  /** Returns the coefficients that bring each row as close to 1 as possible. */
   private static double[] solve(double[][] amounts) {
     double[] prices = new double[PRICES];
     for (int round = 0; round < ROUNDS_MAX; round++) {
@@ -73,7 +73,7 @@ public final class ProfileFit {
     return prices;
   }
 
-  /** The best price if the others stay; 0 for what nobody did. */
+  /** Returns the best coefficient while the others are fixed; 0 if no sample has such work. */
   private static double best(double[][] amounts, double[] prices, int price) {
     double above = 0;
     double below = 0;

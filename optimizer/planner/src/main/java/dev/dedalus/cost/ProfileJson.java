@@ -7,9 +7,9 @@ import dev.dedalus.encoding.Json;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/** Machine profiles as JSON, what {@code dedalus calibrate} writes. */
+/** The JSON format of machine profiles, which {@code dedalus calibrate} writes. */
 public final class ProfileJson {
-  /** The format's number; every later version reads what this one writes. */
+  /** The version of the format. Every later release reads it. */
   public static final int FORMAT = 1;
 
   private static final int DIGITS = 5;
@@ -18,12 +18,12 @@ public final class ProfileJson {
 
   private ProfileJson() {}
 
-  /** The profile as text, a line feed at its end. */
+  /** Returns the profile as text that ends with a line feed. */
   public static String write(MachineProfile profile) {
     return tree(profile).toPrettyString() + "\n";
   }
 
-  /** The profile as a tree, to be embedded. */
+  /** Returns the profile as a JSON tree. */
   public static ObjectNode tree(MachineProfile profile) {
     ObjectNode json = Json.MAPPER.createObjectNode();
     json.put("format", FORMAT);
@@ -53,7 +53,7 @@ public final class ProfileJson {
   /**
    * Reads a profile.
    *
-   * @throws IllegalArgumentException if it is none; the message says what is wrong
+   * @throws IllegalArgumentException if the text is not a profile; the message says why
    */
   public static MachineProfile read(String text) {
     JsonNode json;
@@ -82,7 +82,7 @@ public final class ProfileJson {
         number(json, "skew", 1, WaterFilling.MOST));
   }
 
-  /** With those of the other prices that are there. */
+  /** Adds the optional coefficients that the file has. */
   private static MachineProfile refined(MachineProfile usual, JsonNode micros) {
     RowKindVector rows = usual.rowMicros();
     return new MachineProfile(

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Fields of requests, drawn by type. Strings recur, as names do: a thousand of them; bytes do not.
- * The columns that clients number are numbered: {@code id} counts, {@code low} is the first id,
- * since everything may still be unanswered.
+ * Generates the fields of requests from their types. Strings come from a pool of a thousand, as
+ * names do, and byte strings do not repeat. {@code id} counts up. {@code low} stays at the first
+ * id, because any request may still be unanswered.
  */
 final class RequestFields {
   private static final int INTS_BELOW = 1000;
@@ -23,7 +23,7 @@ final class RequestFields {
     this.random = random;
   }
 
-  /** The columns of a request behind the client, each within its range. */
+  /** Returns the columns of a request after the client, each within its range. */
   List<Value> draw(Request declared, Relation request, long id, int payloadBytes) {
     List<Value> values = new ArrayList<>();
     for (Relation.Column column : request.columns().subList(1, request.arity())) {

@@ -4,9 +4,10 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.value.Type;
 
 /**
- * How long messages are, by the types of their columns: counts of a run do not hold lengths.
+ * Estimates the size of messages from the types of their columns, because a simulation counts only
+ * messages.
  *
- * @param payload of a column of type bytes or string, the mean over all requests
+ * @param payload the mean size of a column of type bytes or string
  */
 record RowBytes(double payload) {
   private static final int NUMBER = 8;
@@ -14,7 +15,7 @@ record RowBytes(double payload) {
   private static final int FLAG = 1;
   private static final int LENGTH = 4;
 
-  /** Of a message of this relation. */
+  /** Returns the size of a message of this relation. */
   double of(Relation relation) {
     return relation.columns().stream().mapToDouble(column -> of(column.type())).sum();
   }

@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the rules of a part make a node do for each fact that they derive. */
+/** The work that the rules of a part cause for each derived fact. */
 public final class RuleWork {
   private static final RowKindVector STANDING = new RowKindVector(0, 1, 0, 0);
   private static final RowKindVector STORED = new RowKindVector(0, 0, 1, 0);
@@ -20,10 +20,12 @@ public final class RuleWork {
 
   private final Placement placement;
 
-  /** Relations whose rows go with their tick: arrivals, what is new, and what follows from such. */
+  /**
+   * The relations whose rows last for one tick: arrivals, new rows, and what is derived from those.
+   */
   private final Set<String> passing = new HashSet<>();
 
-  /** Finds out of which kind the relations of a part are. */
+  /** Classifies the relations of a part. */
   public RuleWork(Placement placement, Part part) {
     this.placement = placement;
     for (CheckedRule rule : part.rules()) {
@@ -44,7 +46,7 @@ public final class RuleWork {
     } while (undecided.removeIf(rule -> !passing.contains(head(rule))));
   }
 
-  /** The row, unless it leaves as a message, and what the functions take that the rule calls. */
+  /** Returns the work for the row, unless it is a message, and for the rule's function calls. */
   public RowKindVector of(CheckedRule rule) {
     return row(rule).plus(RowKindVector.passing(FunctionWork.of(placement.program(), rule.rule())));
   }
@@ -74,7 +76,10 @@ public final class RuleWork {
     return rule.rule().kind() == Rule.Kind.NOW || rule.rule().kind() == Rule.Kind.NEXT;
   }
 
-  /** Whether a rule hands rows of a relation on; it derives each once, when the row has come. */
+  /**
+   * Whether a rule carries a relation's rows to the next tick. It derives each row once, when that
+   * is inserted.
+   */
   private static boolean carries(CheckedRule rule) {
     Set<String> read = rule.positiveRelations();
     return rule.rule().kind() == Rule.Kind.NEXT
@@ -82,7 +87,10 @@ public final class RuleWork {
             || (rule.implied() && read.contains(GeneratedNames.top(head(rule)))));
   }
 
-  /** What says in plain rules how registers and {@code new} work; nodes have no rows of it. */
+  /**
+   * Whether a relation only defines registers or {@code new} in plain rules. Real nodes have no
+   * rows of it.
+   */
   private static boolean isBookkeeping(String relation) {
     String of = GeneratedNames.shown(relation);
     return isNew(relation)

@@ -1,8 +1,6 @@
 package dev.dedalus.cost;
 
-/**
- * Rows that outlast their tick: found a place, indexed, waited for by timers, and taken out again.
- */
+/** The cost of rows that outlast their tick: their insertion, indexes, timers and removal. */
 record TableCost() implements CostTerm {
   @Override
   public String unit() {

@@ -1,6 +1,9 @@
 package dev.dedalus.cost;
 
-/** Ticks of a node that takes requests one after the other, as a replica does with its log. */
+/**
+ * The cost of ticks on a node that processes requests one at a time, as a replica does with its
+ * log.
+ */
 record TickCost() implements CostTerm {
   @Override
   public String unit() {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * What clients send while costs are measured.
+ * The requests of a cost simulation.
  *
- * @param kinds of requests; none: only timers run
+ * @param kinds the kinds of requests; without any, only timers run
  * @param entry the instance, modulo their number, that receives all requests declared {@code to
  *     any}; if absent, the instances take turns
  */
@@ -43,7 +43,7 @@ public record Traffic(List<Kind> kinds, OptionalInt entry) {
    */
   public record Kind(String request, double share, int payloadBytes) {}
 
-  /** Bytes of a field of type bytes or string, the mean over all requests. */
+  /** Returns the mean size of a field of type bytes or string, over all requests. */
   double meanPayloadBytes() {
     double shares = 0;
     double bytes = 0;

@@ -31,10 +31,10 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
- * A placement under traffic, counted. Requests come in waves of a few sessions, each wave when
- * everything is quiet. They share steps as they do on a busy node, so what a step derives once for
- * all of them hardly counts. Kinds take turns by their shares, instances take turns by kind, so
- * that counts hold no luck of the draw.
+ * Counts the work of a placement under traffic. A few sessions send waves of requests, each once
+ * the network is quiet. The requests of a wave share steps, as on a busy node, so work that a step
+ * does only once hardly counts. Kinds of requests and instances take turns, which keeps chance out
+ * of the counts.
  */
 final class TrafficRun {
   static final int SESSIONS = 8;
@@ -123,16 +123,15 @@ final class TrafficRun {
   }
 
   /**
-   * Runs traffic over a placement: {@code WAVES * WAVE} requests; fewer if it does not get quiet,
-   * or if each of them takes so many messages that fewer say as much. What timers do without
-   * traffic (a leader is elected) comes first and is not counted, nor is a first wave, in which
-   * nodes learn of each other, nor the heartbeats that follow it. Later timers fire only where
-   * requests are not answered otherwise, and no row stands so long that a keyed timer fires.
+   * Sends {@code WAVES * WAVE} requests, or fewer if the network does not become quiet or each
+   * request causes very many messages. The start is not counted: the timers before any traffic,
+   * such as an election, the first wave, and the heartbeats after it. Later, periodic timers fire
+   * only for unanswered requests, and keyed timers never fire.
    *
    * <p>If that exceeds the {@link SimulationBudget} or the limits of a step, a new run sends single
    * requests.
    *
-   * @param beforeStep runs before every step; what it throws ends the run
+   * @param beforeStep runs before every step, and can end the run with an exception
    * @throws dev.dedalus.evaluate.StepException if a single request makes a step exceed a limit
    * @throws IllegalArgumentException if the program has no such request
    */
@@ -219,10 +218,10 @@ final class TrafficRun {
   }
 
   /**
-   * Sends requests at once, and runs until all is quiet.
+   * Sends several requests at once, and runs until the network is quiet.
    *
-   * @param firings how often timers fire at most, as long as some of the requests have no answer
-   * @return whether it did get quiet
+   * @param firings the limit on the firings of timers while some request has no reply
+   * @return whether the network became quiet
    */
   private boolean wave(int requests, int firings, Runnable beforeStep) {
     int wanted = answered() + requests;
@@ -249,7 +248,7 @@ final class TrafficRun {
     return quiet;
   }
 
-  /** Requests with a reply; several nodes may have answered one. */
+  /** Counts the requests that have at least one reply. */
   private int answered() {
     readReplies();
     return answered.size();
@@ -271,7 +270,8 @@ final class TrafficRun {
   }
 
   /**
-   * What clients tell replies apart by; without such a column each answers a request of its own.
+   * Returns the id of the request that a reply answers. Without an {@code id} column, each reply
+   * counts as distinct.
    */
   private Value id(Message reply) {
     Relation relation = program.globals().get(reply.relation());
@@ -289,7 +289,7 @@ final class TrafficRun {
         .sum();
   }
 
-  /** The kind that lags most behind its share. */
+  /** Returns the kind of request that is furthest behind its share. */
   private int next() {
     int next = 0;
     double shares = 0;

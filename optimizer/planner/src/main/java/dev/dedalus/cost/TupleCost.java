@@ -1,6 +1,6 @@
 package dev.dedalus.cost;
 
-/** Facts that rules derive: their joins, and the functions that these call. */
+/** The cost of derived facts: their joins and their function calls. */
 record TupleCost() implements CostTerm {
   @Override
   public String unit() {

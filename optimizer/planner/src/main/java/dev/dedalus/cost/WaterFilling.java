@@ -6,14 +6,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * How many nodes each group of equal nodes gets so that the busiest node has as little to do as
- * possible. A node of group i has {@code load_i(c)} if there are c of them, which falls with c. For
- * a bound L the group needs the least c with {@code load_i(c) <= L}; the least L that the pods
- * suffice for is some {@code load_i(c)}, and a greater L never needs more pods: so for each group
- * the greatest c is found whose L the pods suffice for, and the least of these L is exact.
+ * Divides pods among groups of equal nodes, so that the highest load of any node is minimal.
+ *
+ * <p>With c nodes, a node of group i has the load {@code load_i(c)}, which falls with c. For a
+ * bound L, the group needs the least c with {@code load_i(c) <= L}, and a greater L never needs
+ * more pods. The optimal L is one of the values {@code load_i(c)}. It is therefore enough to find
+ * the greatest feasible c of each group, and to take the least of those loads.
  */
 public final class WaterFilling {
-  /** The most nodes of one kind: no part has more partitions than there are key slots. */
+  /** The limit on the nodes of a group, which is the number of key slots. */
   public static final int MOST = 4096;
 
   private final List<Group> groups;
@@ -25,41 +26,43 @@ public final class WaterFilling {
   /**
    * Nodes that share their work.
    *
-   * @param micros what a request costs if there is one of them
-   * @param eachMicros what of that a request costs each of them, however many there are
-   * @param skew how much more than an even share of the rest the busiest of several gets, at least
-   *     1
-   * @param pods how many pods one more node takes: a partition of three instances takes three
-   * @param least at least 1
-   * @param most at least {@code least}
+   * @param micros the CPU time per request if the group has one node
+   * @param eachMicros the part of that time which every node pays in full
+   * @param skew the busiest node's share of the rest, relative to an even share; at least 1
+   * @param pods the pods for each further node, such as three for a partition of three instances
+   * @param least the minimum number of nodes, at least 1
+   * @param most the maximum number of nodes, at least {@code least}
    */
   public record Group(
       double micros, double eachMicros, double skew, int pods, int least, int most) {
-    /** What a request costs the busiest of so many nodes, in microseconds. */
+    /** Returns the CPU time per request of the busiest node, in microseconds. */
     public double load(int count) {
       double shared = micros - eachMicros;
       return count == 1 ? micros : eachMicros + Math.min(shared, shared * skew / count);
     }
 
-    /** What a request costs so many nodes together beyond what they share, in microseconds. */
+    /**
+     * Returns the total CPU time per request that this many nodes add to the shared work, in
+     * microseconds.
+     */
     public double moreMicros(int count) {
       return eachMicros * pods * count;
     }
   }
 
   /**
-   * How many nodes each group gets.
+   * The number of nodes in each group.
    *
    * @param counts in the order of the groups
-   * @param micros of the busiest node
-   * @param pods all of them
+   * @param micros the load of the busiest node
+   * @param pods the total
    */
   public record Allocation(List<Integer> counts, double micros, long pods) {
     public Allocation {
       counts = List.copyOf(counts);
     }
 
-    /** What a request costs all nodes together beyond what they share. */
+    /** Returns the total CPU time per request that all nodes add to the shared work. */
     public double moreMicros(List<Group> groups) {
       return IntStream.range(0, groups.size())
           .mapToDouble(i -> groups.get(i).moreMicros(counts.get(i)))
@@ -68,10 +71,11 @@ public final class WaterFilling {
   }
 
   /**
-   * The least load of the busiest node for so many pods, with the fewest pods that give it.
+   * Minimizes the load of the busiest node within a pod budget, and uses the fewest pods that reach
+   * that load.
    *
-   * @param enough a load that need not be gone below
-   * @return empty if the pods do not suffice for the least counts
+   * @param enough the load below which no further pod is added
+   * @return empty if the minimum counts exceed the budget
    */
   public static Optional<Allocation> fill(List<Group> groups, long pods, double enough) {
     return new WaterFilling(groups).fill(pods, enough);
@@ -94,7 +98,9 @@ public final class WaterFilling {
     return reach(Math.max(least, enough));
   }
 
-  /** The least load of one group that the pods suffice for; {@code start} if none. */
+  /**
+   * Returns the lowest load of one group that the budget allows, or {@code start} if there is none.
+   */
   private double leastOf(Group group, long pods, double start) {
     int low = group.least() - 1;
     int high = group.most();
@@ -129,7 +135,7 @@ public final class WaterFilling {
     return Optional.of(new Allocation(counts, busiest, pods));
   }
 
-  /** The fewest nodes of which none exceeds the bound; one more than may be if there are none. */
+  /** Returns the fewest nodes whose load is within the bound, or the group's maximum plus one. */
   private static int count(Group group, double micros) {
     int low = group.least();
     int high = group.most() + 1;

@@ -5,11 +5,11 @@ import dev.dedalus.semantics.Relation;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Channels that rewrites added, as text. Columns without a name are {@code x1, x2, ..} in it. */
+/** Prints the channels that rewrites have added. Unnamed columns are called {@code x1, x2, ..}. */
 public final class GeneratedChannels {
   private GeneratedChannels() {}
 
-  /** Those of a placement, in the order of their names. */
+  /** Returns the generated channels of a placement, ordered by name. */
   public static List<Relation> of(Placement placement) {
     return placement.generated().values().stream().filter(Relation::isArrival).toList();
   }

@@ -9,16 +9,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What a plan is to reach.
+ * The goals and limits of a plan.
  *
  * @param throughputPerSecond requests per second
- * @param maxPods the most pods, routers included
- * @param maxCpu the most cores in use at the predicted throughput
- * @param maxAddedHops the most messages that a request waits for beyond those of the program
- * @param entry who takes requests first
+ * @param maxPods the limit on pods, routers included
+ * @param maxCpu the limit on the cores in use at the predicted throughput
+ * @param maxAddedHops the limit on the message delays that rewrites add to a request
+ * @param entry the first receiver of requests
  * @param routersMin at least 1
  * @param routersMax at least {@code routersMin}
- * @param disabled names of rewrites that must not be used
+ * @param disabled the names of rewrites that must not be used
  * @param shards the allowed numbers of shards
  */
 public record Goals(
@@ -59,7 +59,9 @@ public record Goals(
         ShardBounds.ANY);
   }
 
-  /** No goal: one router, requests go straight to the parts that read them. */
+  /**
+   * No goal. The plan has one router, which sends requests directly to the parts that read them.
+   */
   public static final Goals NONE =
       new Goals(
           OptionalDouble.empty(),
@@ -71,7 +73,7 @@ public record Goals(
           1,
           new TreeSet<>());
 
-  /** The same with exactly so many routers. */
+  /** Returns these goals with exactly this many routers. */
   public Goals withRouters(int routers) {
     Copy copy = new Copy();
     copy.routersMin = routers;
@@ -79,14 +81,14 @@ public record Goals(
     return copy.build();
   }
 
-  /** The same with as many routers as may serve them. */
+  /** Returns these goals with as many routers as are useful. */
   public Goals withRoutersAsNeeded() {
     Copy copy = new Copy();
     copy.routersMax = Math.max(routersMax, ROUTERS_MOST);
     return copy.build();
   }
 
-  /** The same with another throughput, or none, and at most so many pods. */
+  /** Returns these goals with another throughput, or none, and another limit on pods. */
   public Goals within(OptionalDouble throughput, int pods) {
     Copy copy = new Copy();
     copy.throughputPerSecond = throughput;
@@ -116,11 +118,11 @@ public record Goals(
     return copy.build();
   }
 
-  /** Who takes requests first. */
+  /** The first receiver of requests. */
   public enum Entry {
-    /** The parts that read them. */
+    /** The parts that read the requests. */
     ROUTERS,
-    /** What remains of the component, which only passes them on. */
+    /** A relay, which is the rest of the component and only forwards them. */
     RELAY
   }
 

@@ -36,7 +36,7 @@ record JsonCursor(JsonNode node, String path) {
     return new PlanFormatException(path, message);
   }
 
-  /** An object with no fields but these. */
+  /** Requires an object that has no other fields than these. */
   JsonCursor object(List<String> known) throws PlanFormatException {
     if (!node.isObject()) {
       throw wrong("expected an object");

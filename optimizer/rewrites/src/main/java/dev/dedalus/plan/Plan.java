@@ -10,17 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A program split into parts, with why that is right and what it is to bring. Immutable; the same
- * program, parameters, workload, goals and version give the same bytes ({@link PlanJson}).
+ * A program that is split into parts, with its certificate and its predicted throughput. It is
+ * immutable. The same program, parameters, workload, goals and version give the same bytes ({@link
+ * PlanJson}).
  *
- * @param hash of format, program, parameters, steps, parts, keys, routes and routers, 16 bytes in
- *     hex
- * @param programText canonical text of the program as written
- * @param steps in order; none: the program as written
- * @param refusals what was tried and does not apply
+ * @param hash 16 bytes in hex, over the format, program, parameters, steps, parts, keys, routes and
+ *     routers
+ * @param programText the canonical text of the unoptimized program
+ * @param steps in order; empty for the unoptimized program
+ * @param refusals the steps that were tried and refused
  * @param placement the parts
- * @param routers how many there are
- * @param predicted loads and throughput
+ * @param routers the number of routers
+ * @param predicted the loads and the throughput
  */
 public record Plan(
     String hash,
@@ -117,7 +118,10 @@ public record Plan(
         .findFirst();
   }
 
-  /** As {@link #hash}, but without the routers: plans with the same run the same nodes. */
+  /**
+   * Returns a hash like {@link #hash} without the routers. Plans with equal ones run the same
+   * nodes.
+   */
   public String nodesHash() {
     return PlanHash.ofNodes(this);
   }

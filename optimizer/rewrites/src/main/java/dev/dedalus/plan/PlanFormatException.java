@@ -1,16 +1,16 @@
 package dev.dedalus.plan;
 
 /**
- * A text that is no plan, or no list of steps, with the place and what is wrong there; the message
- * is for people.
+ * Thrown if a text is not a valid plan or list of steps. The message is for users, and names the
+ * place and the problem.
  */
 public final class PlanFormatException extends Exception {
   private static final long serialVersionUID = 1;
 
   /**
-   * What is wrong.
+   * Creates the exception.
    *
-   * @param place {@code steps[2].keys}; empty for the whole text
+   * @param place such as {@code steps[2].keys}; empty for the whole text
    */
   PlanFormatException(String place, String message) {
     super(place.isEmpty() ? message : place + ": " + message);

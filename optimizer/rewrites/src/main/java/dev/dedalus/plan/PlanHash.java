@@ -10,8 +10,8 @@ import dev.dedalus.value.Sha256;
 import java.util.List;
 
 /**
- * The hash of what a plan runs: two plans with the same hash run the same, whatever they were made
- * for. The first 16 bytes of SHA-256 over JSON without spaces, in hex.
+ * Hashes what a plan runs, so that two plans with equal hashes run the same processes, whatever
+ * their goals. A hash is the first 16 bytes of the SHA-256 of compact JSON, in hex.
  */
 public final class PlanHash {
   private static final int BYTES = 16;
@@ -42,7 +42,7 @@ public final class PlanHash {
         BYTES);
   }
 
-  /** The hash of what nodes run: of all but the routers. */
+  /** Returns the hash of everything except the routers. */
   static String ofNodes(Plan plan) {
     return hash(ofNodes(plan.programText(), plan.steps(), plan.placement()));
   }

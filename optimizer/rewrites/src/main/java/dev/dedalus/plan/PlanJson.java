@@ -14,16 +14,16 @@ import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.semantics.CheckedProgram;
 
 /**
- * Plans as JSON, what {@code dedalus plan} prints and nodes read. Keys have a fixed order, equal
- * plans the same bytes; numbers of predictions are rounded to thousandths.
+ * The JSON format of plans, which {@code dedalus plan} prints and nodes read. Keys have a fixed
+ * order, so equal plans have equal bytes. Predictions are rounded to three decimal places.
  */
 public final class PlanJson {
-  /** The format's number; every later version reads what this one writes. */
+  /** The version of the format. Every later release reads it. */
   public static final int FORMAT = PlanTree.FORMAT;
 
   private PlanJson() {}
 
-  /** The plan as text, a line feed at its end. */
+  /** Returns the plan as text that ends with a line feed. */
   public static String write(Plan plan) {
     DefaultPrettyPrinter printer =
         new DefaultPrettyPrinter(
@@ -38,11 +38,12 @@ public final class PlanJson {
   }
 
   /**
-   * Reads a plan: checks its program, follows its steps (every precondition is looked at again),
-   * compares what comes of it with what the text says, and looks at the certificate.
+   * Reads a plan. It checks the program, replays the steps with all their preconditions, compares
+   * the result with the text, and checks the certificate.
    *
-   * @throws PlanFormatException if it is no plan, a step is not admissible, parts, routes or hash
-   *     are not those of the program and the steps, or the certificate does not hold
+   * @throws PlanFormatException if the text is not a plan, a step is not admissible, the parts,
+   *     routes or hash do not follow from the program and the steps, or the certificate does not
+   *     hold
    */
   public static Plan read(String text) throws PlanFormatException {
     return PlanReader.read(text);

@@ -18,14 +18,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reads a plan by following its steps again, and looks at its certificate; only goals and
- * predictions are taken as they stand.
+ * Reads a plan by replaying its steps and checking its certificate. Only the goals and the
+ * predictions are trusted.
  */
 public final class PlanReader {
   static final String LOAD = "loadMicrosPerRequest";
   static final String ROUTER_LOAD = "routerLoadMicrosPerRequest";
 
-  /** What a manifest may allow. */
+  /** The highest number that a manifest may allow. */
   public static final int ROUTERS_MAX = 100;
 
   private static final List<String> FIELDS =

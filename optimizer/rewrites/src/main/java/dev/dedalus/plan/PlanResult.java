@@ -2,7 +2,7 @@ package dev.dedalus.plan;
 
 import dev.dedalus.rewrite.Refusal;
 
-/** What came of planning. */
+/** The result of planning. */
 public sealed interface PlanResult {
   /** A plan that meets all goals. */
   record Planned(Plan plan) implements PlanResult {}
@@ -10,8 +10,8 @@ public sealed interface PlanResult {
   /**
    * The goals cannot be met.
    *
-   * @param goal the field of the goals, {@code maxPods}
-   * @param message what holds it, one sentence
+   * @param goal the field of the goals, such as {@code maxPods}
+   * @param message one sentence that names the limit
    * @param help what to change
    * @param helpWithoutEdits what to change if the user cannot edit the program
    * @param best the best plan that was found

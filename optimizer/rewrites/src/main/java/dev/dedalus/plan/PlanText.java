@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The rewritten program as text: the language and one clause more, {@code part b of leader
- * partitions 5 by command(id) { .. }}. What remains of a component keeps its head; a component of
- * which nothing remains is declared without rules.
+ * Prints a rewritten program. The text uses the language with one further clause, {@code part b of
+ * leader partitions 5 by command(id) { .. }}. The rest of a component keeps its declaration, even
+ * if it has no rules left.
  */
 public final class PlanText {
   private static final String EMPTY_BODY = " {\n}";
@@ -163,7 +163,10 @@ public final class PlanText {
     };
   }
 
-  /** The keys of what arrives: those of all else follow. Arrivals without one go to all. */
+  /**
+   * Returns the keys of the arrivals, from which all other keys follow. An arrival without a key
+   * goes to all partitions.
+   */
   private List<String> keys(Part part) {
     List<String> keys = new ArrayList<>();
     for (Map.Entry<String, List<String>> key : KeyColumns.of(placement, part).entrySet()) {
@@ -189,7 +192,7 @@ public final class PlanText {
         && placement.relation(part.component(), name).filter(Relation::isArrival).isPresent();
   }
 
-  /** Whether a part declares this too: what its rules derive or read. */
+  /** Whether a part needs a declaration, because its rules derive or read the relation. */
   private static boolean isNeeded(Declaration declaration, Part part) {
     return switch (declaration) {
       case Declaration.Table table -> mentions(part, table.name());

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a plan runs, as JSON trees: what the hash covers and a reader compares. */
+/** The JSON trees of what a plan runs. The hash covers them, and a reader compares them. */
 final class PlanTree {
   static final int FORMAT = 1;
 
-  /** The key that says whether parts log what they keep; left out where they do not. */
+  /** The key that says whether parts have WALs. It is omitted if they have none. */
   static final String DURABILITY = "durability";
 
   /** The key that describes the shards; omitted if there is only one. */
@@ -49,7 +49,7 @@ final class PlanTree {
     return json;
   }
 
-  /** Says so if parts log what they keep. */
+  /** Records that the parts have WALs, if they do. */
   static void durability(ObjectNode json, CheckedProgram program) {
     if (program.durable()) {
       json.put(DURABILITY, LOG);

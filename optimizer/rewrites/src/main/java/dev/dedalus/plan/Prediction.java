@@ -5,11 +5,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a plan is to bring.
+ * The predicted performance of a plan.
  *
- * @param throughputPerSecond requests per second at which the busiest node is fully busy
+ * @param throughputPerSecond the requests per second at which the busiest node is saturated
  * @param busiest the part of that node, or {@code router}
- * @param addedHops messages that a request waits for beyond those of the program as written
+ * @param addedHops the message delays that the plan adds to a request
  * @param pods physical nodes and routers
  * @param loadMicrosPerRequest of the busiest node of each part, and of a router
  */

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The program as written, as it stands in plans: one text for all ways to write the same. Tests are
- * left out: they change no plan.
+ * The canonical text of an unoptimized program, as plans contain it. It omits the tests, which
+ * affect no plan.
  */
 public final class ProgramText {
   private static final String FILE = "program";

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Steps followed from a program as written, each checked on what the ones before left.
+ * A sequence of steps and the resulting placement. Each step was checked on the result of the
+ * earlier ones.
  *
  * @param steps as completed by their rewrites
  */
@@ -21,14 +22,14 @@ public record Replay(List<AppliedStep> steps, Placement placement) {
     steps = List.copyOf(steps);
   }
 
-  /** What came of it. */
+  /** The result of applying steps. */
   public sealed interface Result {}
 
   /** All steps are admissible. */
   public record Followed(Replay replay) implements Result {}
 
   /**
-   * One is not.
+   * A step is not admissible.
    *
    * @param number from 1
    */
@@ -78,7 +79,7 @@ public record Replay(List<AppliedStep> steps, Placement placement) {
     return new Followed(replay);
   }
 
-  /** One step further. */
+  /** Applies one further step. */
   public Result then(Step step) {
     return after(RewriteCatalogue.apply(placement, step, steps.size() + 1));
   }

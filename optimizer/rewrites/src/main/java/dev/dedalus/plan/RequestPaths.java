@@ -119,7 +119,10 @@ public final class RequestPaths {
     return added;
   }
 
-  /** Whether the program has a channel {@code p2a} where this is {@code p2a's1}. */
+  /**
+   * Whether a generated channel, such as {@code p2a's1}, replaces a channel of the program, such as
+   * {@code p2a}.
+   */
   private boolean replacesOne(Relation channel) {
     return placement.program().globals().containsKey(GeneratedNames.shown(channel.name()));
   }
@@ -137,7 +140,9 @@ public final class RequestPaths {
     return reached;
   }
 
-  /** The number of a relation; what is not sent is another one in each part. */
+  /**
+   * Returns the number of a relation. A relation that is not sent has another number in each part.
+   */
   private int number(Part part, String relation) {
     boolean own =
         placement

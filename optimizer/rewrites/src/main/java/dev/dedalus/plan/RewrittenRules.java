@@ -9,11 +9,11 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Rules of a placement that the text of its program does not hold: generated or changed ones. */
+/** The rules of a placement that rewrites have generated or changed. */
 final class RewrittenRules {
   private RewrittenRules() {}
 
-  /** By id. */
+  /** Returns the rules by id. */
   static SequencedMap<String, CheckedRule> of(Placement placement) {
     SequencedMap<String, CheckedRule> rules = new TreeMap<>(new RuleOrder());
     for (Part part : placement.parts()) {

@@ -20,7 +20,7 @@ public record Route(String relation, String from, String to, Kind kind, List<Str
     key = List.copyOf(key);
   }
 
-  /** For people: how the partition is found; empty where there is one, or it is known. */
+  /** Describes for users how the partition is chosen; empty if there is no choice. */
   public String choice() {
     return switch (kind) {
       case KEY -> "by " + String.join(", ", key);
@@ -31,22 +31,22 @@ public record Route(String relation, String from, String to, Kind kind, List<Str
     };
   }
 
-  /** What decides the physical node of a logical one. */
+  /** How the physical node of a logical node is chosen. */
   public enum Kind {
-    /** The message's key. */
+    /** By the message's key. */
     KEY,
     /** The shard of the message, which for a request is the shard of its key. */
     SHARD,
-    /** Nothing: any partition will do. */
+    /** Any partition can take the message. */
     ANY,
-    /** Nothing: every partition gets it. */
+    /** Every partition receives the message. */
     ALL,
-    /** There is one. */
+    /** There is only one physical node that can receive it. */
     DESIGNATED,
-    /** The client's session. */
+    /** By the client's session. */
     SESSION;
 
-    /** As plans write it. */
+    /** Returns the name in plans. */
     String text() {
       return name().toLowerCase(Locale.ROOT);
     }

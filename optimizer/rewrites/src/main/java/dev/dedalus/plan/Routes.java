@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
- * All routes of a placement: requests first, then what parts send, in their order and that of their
- * rules. What nobody reads has none.
+ * Lists the routes of a placement: those of requests first, then by sending part and rule. A
+ * message that no part reads has no route.
  */
 public final class Routes {
   private final Placement placement;

@@ -2,7 +2,7 @@ package dev.dedalus.plan;
 
 import java.util.Comparator;
 
-/** Ids of rules by the numbers in them: {@code r2} before {@code r10} before {@code s1.1}. */
+/** Orders the ids of rules by their numbers: {@code r2} before {@code r10} before {@code s1.1}. */
 public final class RuleOrder implements Comparator<String> {
   @Override
   public int compare(String one, String other) {

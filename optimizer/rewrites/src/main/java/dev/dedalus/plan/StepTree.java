@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Steps as JSON trees; fields that say nothing are left out. */
+/** Converts steps to and from JSON trees. Empty fields are omitted. */
 final class StepTree {
   private static final List<String> FIELDS =
       List.of("rewrite", "component", "rules", "into", "keys", "partitions", "shards", "evidence");
@@ -57,7 +57,7 @@ final class StepTree {
     texts.forEach(json::add);
   }
 
-  /** Reads a step; evidence may stand there and is not believed. */
+  /** Reads a step, and ignores any evidence in it. */
   static Step read(JsonCursor place) throws PlanFormatException {
     place.object(FIELDS);
     Optional<JsonCursor> rules = place.optional("rules");

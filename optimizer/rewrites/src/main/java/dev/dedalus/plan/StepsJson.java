@@ -9,15 +9,15 @@ import java.util.List;
  * also as they stand in a plan.
  */
 public final class StepsJson {
-  /** The most steps of one list. */
+  /** The limit on the steps of one list. */
   public static final int MOST = 1000;
 
   private StepsJson() {}
 
   /**
-   * Reads a list of steps; whether they are admissible shows when they are followed.
+   * Reads a list of steps, without checking whether they are admissible.
    *
-   * @throws PlanFormatException if it is no such list; the message names the place
+   * @throws PlanFormatException if the text is not such a list; the message names the place
    */
   public static List<Step> read(String text) throws PlanFormatException {
     return read(JsonCursor.parse(text));

@@ -20,9 +20,9 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Values of parameters as JSON: numbers, booleans and strings as they are, tuples as lists; for
- * what JSON has no form, an object with one field: {@code {"bytes": "00ff"}}, {@code {"set":
- * [..]}}, {@code {"nobody": "node"}}. Other addresses do not exist before a program runs.
+ * The JSON form of parameter values. Numbers, booleans and strings are themselves, and tuples are
+ * lists. Other values are objects with one field: {@code {"bytes": "00ff"}}, {@code {"set": [..]}}
+ * or {@code {"nobody": "node"}}. Other addresses do not exist before a program runs.
  */
 final class ValueJson {
   private static final List<String> FORMS = List.of("bytes", "set", "nobody");

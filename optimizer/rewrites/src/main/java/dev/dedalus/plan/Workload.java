@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 
 /**
- * What clients send.
+ * The requests that clients are expected to send.
  *
  * @param requests each with a share above 0; requests that are not listed are not sent
  * @param clients the number of sessions that share the load, if it is known
@@ -15,7 +15,7 @@ public record Workload(List<RequestLoad> requests, OptionalInt clients, ClientCa
   /** The greatest number of clients that a workload can state. */
   public static final int CLIENTS_MAX = 1_000_000;
 
-  /** Bytes of a field of type bytes or string where nothing else is said. */
+  /** The default size of a field of type bytes or string. */
   public static final int PAYLOAD_BYTES = 16;
 
   public Workload {
@@ -58,7 +58,7 @@ public record Workload(List<RequestLoad> requests, OptionalInt clients, ClientCa
     return some == 0 ? 0 : some / requests.stream().mapToDouble(RequestLoad::share).sum();
   }
 
-  /** All requests of a program, equally often. */
+  /** Returns a workload in which all requests of a program are equally frequent. */
   public static Workload equalShares(CheckedProgram program) {
     return new Workload(
         program.requests().stream()

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * One decision of a scheduler. A list of actions determines a run.
  *
- * <p>Every action is valid in every state: {@link Execution} skips one that does not apply. A
- * {@link Shrinker} can therefore remove any of them.
+ * <p>Every action is valid in every state: {@link TestRun} skips one that does not apply. A {@link
+ * Shrinker} can therefore remove any of them.
  *
  * <p>A {@code process} is an index into the physical nodes of all shards, and a {@code node} is an
  * index into the logical nodes. A {@code target} selects the instance of a {@code to any} request.

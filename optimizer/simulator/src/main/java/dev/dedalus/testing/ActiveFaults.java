@@ -1,14 +1,20 @@
 package dev.dedalus.testing;
 
 import dev.dedalus.evaluate.RequestBudget;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.simulation.Execution;
+import dev.dedalus.simulation.Fingerprint;
+import dev.dedalus.simulation.SimulatedProcess;
 import dev.dedalus.simulation.network.SimulatedNetwork;
 import dev.dedalus.testing.Action.NodeChange;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -17,7 +23,8 @@ import java.util.stream.Collectors;
  */
 final class ActiveFaults {
   private final TestSetup setup;
-  private final SimulatedCluster cluster;
+  private final Execution execution;
+  private final StepRecorder steps;
   private final RunCoverage coverage;
   private final Narration narration;
   private final Set<NodeValue> down = new HashSet<>();
@@ -37,12 +44,24 @@ final class ActiveFaults {
   /** The nodes that were ready when they last ran, and still have their disks. */
   private final Set<NodeValue> intact = new HashSet<>();
 
+  private Predicate<Shard> crashScope = _ -> true;
+
   ActiveFaults(
-      TestSetup setup, SimulatedCluster cluster, RunCoverage coverage, Narration narration) {
+      TestSetup setup,
+      Execution execution,
+      StepRecorder steps,
+      RunCoverage coverage,
+      Narration narration) {
+    this.steps = steps;
     this.setup = setup;
-    this.cluster = cluster;
+    this.execution = execution;
     this.coverage = coverage;
     this.narration = narration;
+  }
+
+  /** Lets a node crash only in some shards. For the test, it still counts as down. */
+  void limitCrashes(Predicate<Shard> scope) {
+    crashScope = scope;
   }
 
   boolean isRunning(NodeValue node) {
@@ -105,7 +124,7 @@ final class ActiveFaults {
   private boolean isIntact(NodeValue node) {
     return down.contains(node)
         ? intact.contains(node)
-        : cluster.network().networks().stream().allMatch(shard -> shard.isReady(node));
+        : execution.network().networks().stream().allMatch(shard -> shard.isReady(node));
   }
 
   /** Applies a change that {@link #allows} permits. */
@@ -162,7 +181,9 @@ final class ActiveFaults {
       crashed.add(node);
       partlyStarted.remove(node);
       paused.remove(node);
-      cluster.network().networks().forEach(shard -> shard.crash(node));
+      execution.network().shards().stream()
+          .filter(crashScope)
+          .forEach(shard -> execution.network().network(shard).crash(node));
     }
   }
 
@@ -170,16 +191,18 @@ final class ActiveFaults {
     crash(node);
     intact.remove(node);
     blank.add(node);
-    cluster.touch(node);
-    cluster.network().networks().forEach(shard -> shard.wipe(node));
+    steps.touch(node);
+    execution.network().networks().forEach(shard -> shard.wipe(node));
   }
 
   private void start(NodeValue node) {
     if (down.remove(node)) {
       intact.remove(node);
       blank.remove(node);
-      cluster.touch(node);
-      cluster.network().networks().forEach(shard -> shard.start(node));
+      steps.touch(node);
+      execution.network().networks().stream()
+          .filter(shard -> shard.isDown(node))
+          .forEach(shard -> shard.start(node));
     }
   }
 
@@ -200,7 +223,7 @@ final class ActiveFaults {
       return false;
     }
     List<SimulatedProcess> blocked =
-        start.uncommitted().stream().distinct().map(cluster.processes()::get).toList();
+        start.uncommitted().stream().distinct().map(execution.processes()::get).toList();
     narration.fault(
         () ->
             "start %s, but do not commit the first step of %s"
@@ -274,7 +297,7 @@ final class ActiveFaults {
   }
 
   private void update(List<NodeValue> link) {
-    for (SimulatedNetwork shard : cluster.network().networks()) {
+    for (SimulatedNetwork shard : execution.network().networks()) {
       if (cut.contains(link) || cutByScript.contains(link)) {
         shard.lose(link.getFirst(), link.getLast());
       } else {
@@ -288,11 +311,11 @@ final class ActiveFaults {
    * clocks of a service are ever wrong in a run.
    */
   boolean setClock(NodeValue node, long offsetMillis) {
-    Set<NodeValue> faulty = cluster.clocks().faulty();
+    Set<NodeValue> faulty = execution.clocks().faulty();
     boolean allowed =
         faulty.contains(node)
             || faulty.size() < setup.program.component(node.component()).survives();
-    if (!allowed || !cluster.clocks().setOffset(node, offsetMillis)) {
+    if (!allowed || !execution.clocks().setOffset(node, offsetMillis)) {
       return false;
     }
     String error = Math.abs(offsetMillis) + " ms " + (offsetMillis < 0 ? "behind" : "ahead");
@@ -308,7 +331,7 @@ final class ActiveFaults {
     }
     NodeValue node = setup.nodes.get(change.node());
     RequestBudget budget = new RequestBudget(change.work(), RequestBudget.STANDARD.bytes(), 0);
-    cluster.network().networks().forEach(shard -> shard.setBudget(node, budget));
+    execution.network().networks().forEach(shard -> shard.setBudget(node, budget));
     inject(
         FaultKind.BUDGET, "limit the requests on", node, " to " + change.work() + " units of work");
     return true;
@@ -316,7 +339,7 @@ final class ActiveFaults {
 
   /** Splits the only shard if no node is down or paused, and returns whether it did. */
   boolean split() {
-    if (cluster.network().shards().size() >= setup.shardsMax
+    if (execution.network().shards().size() >= setup.shardsMax
         || !down.isEmpty()
         || !paused.isEmpty()) {
       return false;
@@ -324,7 +347,7 @@ final class ActiveFaults {
     coverage.count(FaultKind.SPLIT);
     narration.fault(
         () -> "split into " + setup.shardsMax + " shards: all nodes restart", List.of());
-    cluster.split(setup.shardsMax);
+    execution.split(setup.shardsMax);
     return true;
   }
 
@@ -357,5 +380,13 @@ final class ActiveFaults {
       hash = Fingerprint.mix(hash, nodes.stream().mapToLong(Fingerprint::of).sum());
     }
     return hash;
+  }
+
+  /** Returns the shard in which nodes crash, if it is one of several. */
+  Optional<Shard> onlyCrashingShard() {
+    List<Shard> shards = execution.network().shards().stream().filter(crashScope).toList();
+    return shards.size() == 1
+        ? Optional.of(shards.getFirst()).filter(only -> only.count() > 1)
+        : Optional.empty();
   }
 }

@@ -3,6 +3,9 @@ package dev.dedalus.testing;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.simulation.Fingerprint;
+import dev.dedalus.simulation.NodeTimers;
+import dev.dedalus.simulation.SimulatedProcess;
 import dev.dedalus.simulation.network.InFlight;
 import dev.dedalus.simulation.network.ManualScheduling;
 import dev.dedalus.syntax.ScriptEvent;
@@ -58,7 +61,7 @@ public final class ExhaustiveSearch {
     }
   }
 
-  private record Visit(Execution.Outcome outcome, long state, List<Path> next) {}
+  private record Visit(TestRun.Outcome outcome, long state, List<Path> next) {}
 
   private ExhaustiveSearch(Bounds bounds, SearchTotals totals) {
     this.bounds = bounds;
@@ -105,8 +108,8 @@ public final class ExhaustiveSearch {
   private Visit visit(TestSetup setup, Path path) {
     long[] state = new long[1];
     List<Path> next = new ArrayList<>();
-    Execution.Outcome outcome =
-        Execution.run(
+    TestRun.Outcome outcome =
+        TestRun.run(
             setup,
             path.schedule(),
             Narration.NONE,
@@ -125,9 +128,9 @@ public final class ExhaustiveSearch {
     return new Visit(outcome, state[0], next);
   }
 
-  private static boolean isQuiet(Execution run) {
-    for (int index = 0; index < run.cluster.processes().size(); index++) {
-      ManualScheduling process = run.cluster.processes().get(index).scheduling();
+  private static boolean isQuiet(TestRun run) {
+    for (int index = 0; index < run.execution.processes().size(); index++) {
+      ManualScheduling process = run.execution.processes().get(index).scheduling();
       if ((run.isRunning(index) && process.gateEvents() > 0)
           || (run.canStep(index) && !process.waiting().isEmpty())) {
         return false;
@@ -136,20 +139,21 @@ public final class ExhaustiveSearch {
     return true;
   }
 
-  private void addSuccessors(Execution run, Path path, boolean quiet, List<Path> next) {
+  private void addSuccessors(TestRun run, Path path, boolean quiet, List<Path> next) {
     long dueMillis = NodeTimers.NEVER;
-    for (int index = 0; index < run.cluster.processes().size(); index++) {
+    for (int index = 0; index < run.execution.processes().size(); index++) {
       if (run.isRunning(index)) {
         addSteps(run, index, path, next);
-        dueMillis = Math.min(dueMillis, run.cluster.processes().get(index).timers.nextDueMillis());
+        dueMillis =
+            Math.min(dueMillis, run.execution.processes().get(index).timers.nextDueMillis());
       }
     }
     if (run.setup.isTimed()
         && dueMillis != NodeTimers.NEVER
-        && dueMillis > run.cluster.nowMillis()) {
+        && dueMillis > run.execution.nowMillis()) {
       boolean delays = !quiet || !run.script.next().isEmpty();
       next.add(
-          path.then(new Action.Elapse(dueMillis - run.cluster.nowMillis()), delays ? 1 : 0, 1));
+          path.then(new Action.Elapse(dueMillis - run.execution.nowMillis()), delays ? 1 : 0, 1));
     }
     addNodeEvents(run, path, next);
     List<ScriptEvent> statements = run.script.next();
@@ -169,14 +173,14 @@ public final class ExhaustiveSearch {
     }
   }
 
-  private static int targets(Execution run, Request request) {
+  private static int targets(TestRun run, Request request) {
     return request.target() == Request.Target.ANY
         ? run.setup.program.component(request.component()).instances()
         : 1;
   }
 
   /** A client that gives up its open request uses a fault, like one that retries. */
-  private static void addRequests(Execution run, int client, Path path, List<Path> next) {
+  private static void addRequests(TestRun run, int client, Path path, List<Path> next) {
     Optional<Fact> open = run.clients.open(client);
     for (int template = 0;
         template < run.clients.templates() && run.clients.hasRequestsLeft(client);
@@ -194,7 +198,7 @@ public final class ExhaustiveSearch {
     }
   }
 
-  private void addNodeEvents(Execution run, Path path, List<Path> next) {
+  private void addNodeEvents(TestRun run, Path path, List<Path> next) {
     for (int node = 0; node < run.setup.nodes.size(); node++) {
       for (NodeChange change :
           List.of(NodeChange.START, NodeChange.CRASH, NodeChange.STAY_DOWN, NodeChange.LOSE_DISK)) {
@@ -212,14 +216,14 @@ public final class ExhaustiveSearch {
     }
   }
 
-  private void addSteps(Execution run, int index, Path path, List<Path> next) {
-    SimulatedProcess process = run.cluster.processes().get(index);
+  private void addSteps(TestRun run, int index, Path path, List<Path> next) {
+    SimulatedProcess process = run.execution.processes().get(index);
     List<InFlight> waiting = process.scheduling().waiting();
     for (int event = 0; event < process.scheduling().gateEvents(); event++) {
       next.add(path.then(new Action.GateEvent(index, event), 0, 0));
     }
     for (int message = 0; message < waiting.size(); message++) {
-      if (Execution.canLose(process, waiting.get(message))) {
+      if (TestRun.canLose(process, waiting.get(message))) {
         next.add(path.then(new Action.Drop(index, Pick.ofMessage(waiting, message)), 1, 0));
       }
       if (run.canRepeat(waiting.get(message))) {

@@ -64,7 +64,7 @@ public final class Explorer {
           Stream.generate(() -> plan(setup, random.nextInt(3) == 0 ? combined : single, random))
               .limit(Math.min(BATCH, options.runsMax() - totals.runs()))
               .toList();
-      List<Execution.Outcome> outcomes =
+      List<TestRun.Outcome> outcomes =
           runs.map(
               plans,
               (own, plan) -> execute(own, plan, scope),
@@ -77,7 +77,7 @@ public final class Explorer {
         combined.add(outcomes.get(i).schedule(), coverage.combinedFeatures, inherited, random);
       }
       workers.progress(totals.runs());
-      Execution.Outcome last = outcomes.getLast();
+      TestRun.Outcome last = outcomes.getLast();
       if (last.violation().isPresent()) {
         workers.found();
         return totals.failed(last, Shrinker.shrink(setup, last), Optional.of(options.seed()));
@@ -115,11 +115,11 @@ public final class Explorer {
         finishes);
   }
 
-  private static Execution.Outcome execute(TestSetup setup, Plan plan, FaultMix.Scope scope) {
-    return Execution.run(setup, plan.start(), Narration.NONE, continuation(plan, scope));
+  private static TestRun.Outcome execute(TestSetup setup, Plan plan, FaultMix.Scope scope) {
+    return TestRun.run(setup, plan.start(), Narration.NONE, continuation(plan, scope));
   }
 
-  private static Consumer<Execution> continuation(Plan plan, FaultMix.Scope scope) {
+  private static Consumer<TestRun> continuation(Plan plan, FaultMix.Scope scope) {
     return run -> {
       new RandomScheduler(run, scope, new SplittableRandom(plan.seed())).run(plan.events());
       if (plan.finishes()) {
@@ -153,8 +153,8 @@ public final class Explorer {
   public static TestResult replay(Placement placement, ScriptedTest test, String word) {
     TestSetup setup = new TestSetup(placement, test);
     SearchTotals totals = new SearchTotals(setup);
-    Execution.Outcome outcome =
-        Execution.run(
+    TestRun.Outcome outcome =
+        TestRun.run(
             setup,
             schedule(setup, word),
             Narration.NONE,
@@ -178,7 +178,10 @@ public final class Explorer {
         Math.min(parsed.shards(), setup.shardsMax), parsed.seed(), parsed.actions());
   }
 
-  /** Whether a test needs more than its final state, which is all that {@link TestRun} checks. */
+  /**
+   * Whether a test needs more than its final state, which is all that a {@link ScriptScheduler}
+   * checks.
+   */
   static boolean watchesRun(ScriptedTest test) {
     return !test.properties().equals(TestProperties.NONE)
         || test.clients().isPresent()
@@ -196,7 +199,7 @@ public final class Explorer {
     SearchTotals totals = new SearchTotals(setup);
     for (long run = 0; run < seeds; run++) {
       beforeRun.accept(first + run);
-      Execution.Outcome outcome =
+      TestRun.Outcome outcome =
           execute(setup, fresh(setup, new SplittableRandom(first + run)), FaultMix.Scope.NONE);
       totals.add(outcome.coverage());
       if (outcome.violation().isPresent()) {

@@ -1,5 +1,8 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.simulation.Fingerprint;
+import dev.dedalus.simulation.NodeTimers;
+import dev.dedalus.simulation.SimulatedProcess;
 import dev.dedalus.simulation.network.InFlight;
 import dev.dedalus.simulation.network.ManualScheduling;
 import java.util.Arrays;
@@ -18,7 +21,10 @@ import java.util.stream.Stream;
  */
 final class FairScheduler {
   /** The number of steps after which a wait for quiet or for progress fails. */
-  static final long STEPS_MAX = TestRun.STEPS_MAX;
+  static final long STEPS_MAX = 100_000;
+
+  /** How often all timers fire once more before a network that keeps changing counts as quiet. */
+  static final int ROUNDS_MAX = 20;
 
   /** A wait for progress lasts this long, or {@link #PERIODS} of the longest armed timer. */
   static final long PATIENCE_MILLIS = 30_000;
@@ -32,15 +38,15 @@ final class FairScheduler {
   private static final int PROBES = 6;
   private static final long PROBE_MILLIS = 100;
 
-  private final Execution run;
+  private final TestRun run;
 
-  FairScheduler(Execution run) {
+  FairScheduler(TestRun run) {
     this.run = run;
   }
 
   /** Returns a step of a process with all waiting messages and these timers. */
   private Action step(int process, int... timers) {
-    SimulatedProcess own = run.cluster.processes().get(process);
+    SimulatedProcess own = run.execution.processes().get(process);
     List<InFlight> waiting = own.scheduling().waiting();
     return new Action.Step(
         process,
@@ -56,8 +62,8 @@ final class FairScheduler {
     long left = STEPS_MAX;
     for (long before = -1; before != left; ) {
       before = left;
-      for (int process = 0; process < run.cluster.processes().size(); process++) {
-        ManualScheduling own = run.cluster.processes().get(process).scheduling();
+      for (int process = 0; process < run.execution.processes().size(); process++) {
+        ManualScheduling own = run.execution.processes().get(process).scheduling();
         if (run.isRunning(process) && own.gateEvents() > 0) {
           run.apply(new Action.GateEvent(process, 0));
           left--;
@@ -67,20 +73,24 @@ final class FairScheduler {
         }
       }
       if (left < 0) {
-        throw Violation.afterFaults(
-            "quiet",
-            "not quiet after " + STEPS_MAX + " steps: the nodes keep sending messages",
-            List.of());
+        throw notQuiet();
       }
     }
+  }
+
+  static Violation notQuiet() {
+    return Violation.afterFaults(
+        "quiet",
+        "not quiet after " + STEPS_MAX + " steps: the nodes keep sending messages",
+        List.of());
   }
 
   /** Fires the timers of the process with the earliest deadline, or lets time pass to the limit. */
   private void advance(long limitMillis) {
     int first = -1;
     long due = limitMillis;
-    for (int process = 0; process < run.cluster.processes().size(); process++) {
-      long own = run.cluster.processes().get(process).timers.nextDueMillis();
+    for (int process = 0; process < run.execution.processes().size(); process++) {
+      long own = run.execution.processes().get(process).timers.nextDueMillis();
       if ((first < 0 ? own <= due : own < due) && run.canStep(process)) {
         first = process;
         due = own;
@@ -88,17 +98,17 @@ final class FairScheduler {
     }
     run.apply(new Action.Elapse(Math.max(0, due - now())));
     if (first >= 0) {
-      run.apply(step(first, run.due(run.cluster.processes().get(first).timers.armed())));
+      run.apply(step(first, run.due(run.execution.processes().get(first).timers.armed())));
       drain();
     }
   }
 
   private long now() {
-    return run.cluster.nowMillis();
+    return run.execution.nowMillis();
   }
 
   private Stream<NodeTimers.Timer> armed() {
-    return run.cluster.processes().stream()
+    return run.execution.processes().stream()
         .filter(process -> run.faults.isRunning(process.node))
         .flatMap(process -> process.timers.armed().stream());
   }
@@ -127,13 +137,13 @@ final class FairScheduler {
    */
   void untilQuiet() {
     drain();
-    for (int round = 0; round < TestRun.ROUNDS_MAX && !waitsByClock(); round++) {
-      long before = progressMark();
+    for (int round = 0; round < ROUNDS_MAX && !waitsByClock(); round++) {
+      long before = run.execution.progressHash();
       for (NodeTimers.Timer timer :
           armed().sorted(Comparator.comparingLong(NodeTimers.Timer::periodMillis)).toList()) {
         fireIfArmed(timer);
       }
-      if (before == progressMark()) {
+      if (before == run.execution.progressHash()) {
         return;
       }
     }
@@ -145,8 +155,8 @@ final class FairScheduler {
   }
 
   private void fireIfArmed(NodeTimers.Timer timer) {
-    for (int process = 0; process < run.cluster.processes().size(); process++) {
-      int index = run.cluster.processes().get(process).timers.armed().indexOf(timer);
+    for (int process = 0; process < run.execution.processes().size(); process++) {
+      int index = run.execution.processes().get(process).timers.armed().indexOf(timer);
       if (index >= 0) {
         run.apply(step(process, index));
         drain();
@@ -154,18 +164,14 @@ final class FairScheduler {
     }
   }
 
-  private long progressMark() {
-    return Fingerprint.mix(run.cluster.rowsHash(), run.history.replyCount());
-  }
-
   /** In a timed test, runs until all timers have fired without a change, for 10 seconds at most. */
   void untilStable() {
     long end = now() + STABLE_MILLIS_MAX;
     while (run.setup.isTimed() && now() < end && longestPeriodMillis() > 0) {
-      long before = progressMark();
+      long before = run.execution.progressHash();
       long lastDue = armed().mapToLong(NodeTimers.Timer::dueMillis).max().orElseThrow();
       runFor(Math.clamp(lastDue - now(), 1, end - now()));
-      if (before == progressMark()) {
+      if (before == run.execution.progressHash()) {
         return;
       }
     }
@@ -204,7 +210,7 @@ final class FairScheduler {
         IntStream.range(0, run.clients.count())
             .mapToObj(run.clients::open)
             .flatMap(Optional::stream)
-            .map(run.history::showRequest)
+            .map(run.setup::showRequest)
             .toList();
 
     return run.monitor
@@ -240,11 +246,11 @@ final class FairScheduler {
             Violation.afterFaults(
                 "background",
                 "a message, a timer, a wake-up or a reply is missing after the faults have stopped",
-                router.outstanding(run.cluster.clocks().slowestMillis())));
+                router.outstanding(run.execution.clocks().slowestMillis())));
   }
 
   private boolean settle(SimulatedRouter router, long stepsMax) {
-    long time = run.cluster.clocks().slowestMillis();
+    long time = run.execution.clocks().slowestMillis();
     return runUntil(
         () ->
             router.outstanding(time).isEmpty()

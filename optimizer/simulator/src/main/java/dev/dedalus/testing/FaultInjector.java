@@ -1,5 +1,6 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.simulation.NodeTimers;
 import dev.dedalus.simulation.network.ManualScheduling;
 import dev.dedalus.testing.Action.NodeChange;
 import dev.dedalus.value.Value.NodeValue;
@@ -17,7 +18,7 @@ final class FaultInjector {
   /** From a budget that fails every request to one that fails hardly any. */
   private static final List<Integer> BUDGETS = List.of(16, 32, 64, 1_000, 1_000_000, 10_000_000);
 
-  private final Execution run;
+  private final TestRun run;
   private final FaultMix mix;
   private final SplittableRandom random;
   private final List<Active> active = new ArrayList<>();
@@ -29,7 +30,7 @@ final class FaultInjector {
   private record Active(Action recovery, long endMillis) {}
 
   /** Creates an injector that also ends the faults that are already in effect. */
-  FaultInjector(Execution run, FaultMix mix, SplittableRandom random) {
+  FaultInjector(TestRun run, FaultMix mix, SplittableRandom random) {
     this.run = run;
     this.mix = mix;
     this.random = random;
@@ -47,7 +48,7 @@ final class FaultInjector {
   }
 
   private long now() {
-    return run.cluster.nowMillis();
+    return run.execution.nowMillis();
   }
 
   private void scheduleNext() {
@@ -118,7 +119,7 @@ final class FaultInjector {
 
   /** Begins and ends the faults whose time has come. */
   void onTime() {
-    run.cluster
+    run.steps
         .takeCourierTarget()
         .filter(_ -> !mix.faults().isEmpty())
         .map(run.setup.nodes::indexOf)
@@ -296,8 +297,8 @@ final class FaultInjector {
   private void dropSomeFrom(int node) {
     NodeValue sender = run.setup.nodes.get(node);
     double share = mix.dropsInFlight() ? Math.min(1, random.nextInt(5) / 2.0) : 0;
-    for (int process = 0; process < run.cluster.processes().size(); process++) {
-      ManualScheduling receiver = run.cluster.processes().get(process).scheduling();
+    for (int process = 0; process < run.execution.processes().size(); process++) {
+      ManualScheduling receiver = run.execution.processes().get(process).scheduling();
       for (int index = receiver.waiting().size() - 1; index >= 0; index--) {
         if (sender.equals(receiver.waiting().get(index).sender()) && random.nextDouble() < share) {
           run.apply(new Action.Drop(process, Pick.ofMessage(receiver.waiting(), index)));

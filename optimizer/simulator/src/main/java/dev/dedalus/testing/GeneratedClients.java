@@ -3,18 +3,20 @@ package dev.dedalus.testing;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.simulation.Call;
+import dev.dedalus.simulation.History;
+import dev.dedalus.simulation.ReplyValues;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
+import dev.dedalus.value.Value.NodeValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The clients of a {@code clients} statement. Each waits for one request at a time. */
@@ -22,7 +24,7 @@ final class GeneratedClients {
   private final TestSetup setup;
   private final History history;
   private final Narration narration;
-  private final List<List<Fact>> sent = new ArrayList<>();
+  private final List<List<Call>> sent = new ArrayList<>();
   private ScriptEvent.Clients declared = new ScriptEvent.Clients(0, 0, true, List.of());
 
   GeneratedClients(TestSetup setup, History history, Narration narration) {
@@ -61,10 +63,14 @@ final class GeneratedClients {
 
   /** Returns the client's latest request, if it has no reply yet. */
   Optional<Fact> open(int client) {
-    List<Fact> own = sent.get(client);
-    return own.isEmpty() || history.replyCount(own.getLast()) > 0
+    return latest(client).map(Call::request);
+  }
+
+  private Optional<Call> latest(int client) {
+    List<Call> own = sent.get(client);
+    return own.isEmpty()
         ? Optional.empty()
-        : Optional.of(own.getLast());
+        : Optional.of(own.getLast()).filter(call -> call.reply().isEmpty());
   }
 
   /**
@@ -81,9 +87,9 @@ final class GeneratedClients {
             template,
             client,
             id,
-            replyColumns(session));
-    sent.get(client).add(request);
-    transmit(request, target, "");
+            replyValues(client));
+    sent.get(client).add(history.call(request, Optional.empty()));
+    transmit(sent.get(client).getLast(), target, "");
   }
 
   /** Fills in a template, or the next one that needs only known columns of replies. */
@@ -94,7 +100,7 @@ final class GeneratedClients {
       int template,
       int client,
       int id,
-      Map<Relation.Column, Value> known) {
+      ReplyValues known) {
     for (int offset = 0; offset < templates.size(); offset++) {
       ScriptEvent.Template next =
           templates.get((template % templates.size() + offset) % templates.size());
@@ -108,42 +114,28 @@ final class GeneratedClients {
 
   /** Sends the open request again, and returns whether the client has one to retry. */
   boolean retry(int client, int target) {
-    Optional<Fact> open = open(client).filter(any -> retries());
-    open.ifPresent(request -> transmit(request, target, " again"));
+    Optional<Call> open = latest(client).filter(any -> retries());
+    open.ifPresent(call -> transmit(call, target, " again"));
     return open.isPresent();
   }
 
-  private void transmit(Fact request, int target, String again) {
+  private void transmit(Call call, int target, String again) {
+    Optional<NodeValue> receiver = history.receiver(call.request(), target);
     narration.request(
         () ->
-            history.showRequest(request)
+            setup.showRequest(call.request())
                 + again
-                + history
-                    .receiver(request.relation(), target)
-                    .map(node -> " to " + node.component() + " " + node.ordinal())
-                    .orElse(""),
-        request,
-        history.receiver(request.relation(), target));
-    history.send(request, Optional.empty(), target);
+                + receiver.map(node -> " to " + node.component() + " " + node.ordinal()).orElse(""),
+        Optional.empty(),
+        call.request(),
+        receiver);
+    history.send(call, target);
   }
 
-  /** Returns the latest value of each column of the replies that a client has received. */
-  private Map<Relation.Column, Value> replyColumns(ClientValue session) {
-    Map<Relation.Column, Value> known = new HashMap<>();
-    for (History.Operation operation : history.operations()) {
-      if (operation.id().client().equals(session) && operation.reply().isPresent()) {
-        remember(setup.program, operation.reply().get(), known);
-      }
-    }
+  private ReplyValues replyValues(int client) {
+    ReplyValues known = new ReplyValues(setup.program);
+    sent.get(client).forEach(call -> call.reply().ifPresent(known::add));
     return known;
-  }
-
-  /** Stores the columns of a reply. A service can send a rejection that its rules do not have. */
-  static void remember(CheckedProgram program, Fact reply, Map<Relation.Column, Value> known) {
-    Relation declared = program.globals().get(reply.relation());
-    for (int i = 0; declared != null && i < declared.arity(); i++) {
-      known.put(declared.columns().get(i), reply.row().get(i + 1));
-    }
   }
 
   /** Fills in a template; empty if it needs a column that no reply has had yet. */
@@ -152,7 +144,7 @@ final class GeneratedClients {
       ScriptEvent.Template template,
       int client,
       int id,
-      Map<Relation.Column, Value> known) {
+      ReplyValues known) {
     List<Relation.Column> declared = program.global(template.request()).columns();
     Request request = program.request(template.request());
     Iterator<Term> terms = template.columns().iterator();
@@ -164,7 +156,7 @@ final class GeneratedClients {
               : switch (terms.next()) {
                 case Term.Constant constant -> constant.value();
                 case Term.Variable name ->
-                    known.get(new Relation.Column(name.name(), column.type()));
+                    known.get(new Relation.Column(name.name(), column.type())).orElse(null);
                 default -> fresh(column.type(), id * 10 + client + 1);
               };
       if (value == null) {

@@ -1,23 +1,20 @@
 package dev.dedalus.testing;
 
-import dev.dedalus.courier.Columns;
-import dev.dedalus.courier.ReplyMerger;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.ReplicatedService;
+import dev.dedalus.simulation.History;
 import dev.dedalus.testing.service.ServerTest;
 import dev.dedalus.testing.service.ServiceHistory;
 import dev.dedalus.testing.service.ServiceState;
 import dev.dedalus.testing.service.Stamp;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
-import dev.dedalus.value.Value;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,84 +26,53 @@ final class MergedRead {
   /** With more combinations of instants, the reply is not checked. */
   private static final int COMBINATIONS_MAX = 256;
 
-  final Fact request;
+  private static final int FIRST_FIELD = 3;
 
-  private final Execution run;
+  private final Fact request;
+  private final TestRun run;
   private final Transactions transactions;
   private final ServiceHistory checker;
-  private final ReplyMerger merger;
   private final int start;
-  private final Map<Shard, Long> times = new HashMap<>();
-  private final Set<Shard> answered = new HashSet<>();
-  private List<List<Fact>> combinations = List.of(List.of());
 
-  MergedRead(Execution run, Fact request, Transactions transactions) {
+  /** The times at which each shard has served this read, or an equal one. */
+  private final Map<Shard, Set<Long>> times = new HashMap<>();
+
+  MergedRead(TestRun run, Fact request, Transactions transactions) {
     this.run = run;
     this.request = request;
     this.transactions = transactions;
     this.checker = run.setup.service.orElseThrow();
-    this.merger = new ReplyMerger(ReplyMerger.declarations(run.setup.program));
     this.start = transactions.size();
   }
 
-  void served(StampRecorder.Use use) {
-    if (!answered.contains(use.shard())) {
-      times.put(use.shard(), use.stamp().now());
+  /** Records that a shard has served a read of the router. */
+  void served(Fact read, StampRecorder.Use use) {
+    if (read.relation().equals(request.relation()) && fields(read).equals(fields(request))) {
+      times.computeIfAbsent(use.shard(), _ -> new TreeSet<>()).add(use.stamp().now());
     }
   }
 
-  /** Adds the reply of a shard, and returns the client's reply once it is known. */
-  Optional<Fact> add(Shard shard, Fact reply) {
-    if (reply.relation().equals(RejectReply.NAME)) {
-      return Optional.of(reply);
-    }
-    if (!answered.add(shard)) {
-      return Optional.empty();
-    }
-    merger.add(reply);
-    List<ServiceState> states =
-        IntStream.rangeClosed(start, transactions.size())
-            .mapToObj(count ->
-                checker
-                    .model()
-                    .expire(transactions.rows(shard, count), times.getOrDefault(shard, 0L)))
-            .distinct()
-            .toList();
-    combinations =
-        combinations.stream()
-            .flatMap(rows ->
-                states.stream()
-                    .map(state -> Stream.concat(rows.stream(), state.rows().stream()).toList()))
-            .limit(COMBINATIONS_MAX)
-            .toList();
-    return answered.size() < shard.count() ? Optional.empty() : Optional.of(checked(merged()));
-  }
-
-  private Fact merged() {
-    try {
-      return merger.result(new Columns(request.row().values()).number(1));
-    } catch (ReplyMerger.MergeException failed) {
-      return new Fact(
-          RejectReply.NAME,
-          Row.of(
-              request.row().get(1),
-              Value.of(RejectReply.Kind.FAILED.text()),
-              Value.of(String.valueOf(failed.getMessage()))));
-    }
+  private static Row fields(Fact read) {
+    return read.row().slice(FIRST_FIELD, read.row().arity());
   }
 
   /**
-   * One node has one time, so it cannot check a read that compares rows with the different times of
-   * several shards.
+   * Checks the router's reply. One node has one time, so it cannot check a read that compares rows
+   * with the different times of several shards.
+   *
+   * @throws Violation if no combination of instants gives this reply
    */
-  private Fact checked(Fact merged) {
+  void check(Fact merged) {
     Fact reply = History.withClient(merged.relation(), request.row().get(0), merged.row().values());
-    Stamp stamp = new Stamp(times.values().stream().min(Long::compare).orElse(0L), 0);
-    boolean hasOneTime =
-        Set.copyOf(times.values()).size() <= 1
-            || !checker.model().request(request.relation()).reads(ReplicatedService.NOW);
-    if (hasOneTime
-        && combinations.size() < COMBINATIONS_MAX
+    List<Long> all = times.values().stream().flatMap(Set::stream).distinct().sorted().toList();
+    Stamp stamp = new Stamp(all.isEmpty() ? 0 : all.getFirst(), 0);
+    if (merged.relation().equals(RejectReply.NAME)
+        || (all.size() > 1
+            && checker.model().request(request.relation()).reads(ReplicatedService.NOW))) {
+      return;
+    }
+    List<List<Fact>> combinations = combinations();
+    if (combinations.size() < COMBINATIONS_MAX
         && combinations.stream()
             .noneMatch(rows ->
                 checker
@@ -115,8 +81,29 @@ final class MergedRead {
       throw Violation.ofSafety(
           "merged",
           "a read from all shards differs from the same read on one node",
-          List.of(run.history.showRequest(request), run.history.show(reply)));
+          List.of(run.setup.showRequest(request), run.setup.show(reply)));
     }
-    return merged;
+  }
+
+  private List<List<Fact>> combinations() {
+    List<List<Fact>> combinations = List.of(List.of());
+    for (Shard shard : run.execution.network().shards()) {
+      List<ServiceState> states =
+          IntStream.rangeClosed(start, transactions.size())
+              .mapToObj(count -> transactions.rows(shard, count))
+              .flatMap(rows ->
+                  times.getOrDefault(shard, Set.of(0L)).stream()
+                      .map(now -> checker.model().expire(rows, now)))
+              .distinct()
+              .toList();
+      combinations =
+          combinations.stream()
+              .flatMap(rows ->
+                  states.stream()
+                      .map(state -> Stream.concat(rows.stream(), state.rows().stream()).toList()))
+              .limit(COMBINATIONS_MAX)
+              .toList();
+    }
+    return combinations;
   }
 }

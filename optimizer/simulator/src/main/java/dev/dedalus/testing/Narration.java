@@ -10,6 +10,7 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,19 +20,32 @@ final class Narration {
   static final Narration NONE = new Narration(null);
 
   private final @Nullable RunRecorder recorder;
+  private final Predicate<Shard> isShown;
 
   Narration(@Nullable RunRecorder recorder) {
+    this(recorder, _ -> true);
+  }
+
+  Narration(@Nullable RunRecorder recorder, Predicate<Shard> isShown) {
     this.recorder = recorder;
+    this.isShown = isShown;
   }
 
   NetworkListener inShard(Shard shard) {
-    return recorder == null ? NetworkListener.NONE : recorder.inShard(shard);
+    return recorder == null || !isShown.test(shard)
+        ? NetworkListener.NONE
+        : recorder.inShard(shard);
   }
 
   /** Records a fault, a recovery or a statement, before it takes effect. */
   void fault(Supplier<String> line, List<NodeValue> nodes) {
+    fault(line, Optional.empty(), nodes);
+  }
+
+  /** Records one that concerns only one of several shards. */
+  void fault(Supplier<String> line, Optional<Shard> only, List<NodeValue> nodes) {
     if (recorder != null) {
-      recorder.note(line.get(), Optional.empty(), nodes);
+      recorder.note(line.get(), only, nodes);
     }
   }
 
@@ -39,9 +53,9 @@ final class Narration {
     fault(line, List.of());
   }
 
-  void request(Supplier<String> line, Fact request, Optional<NodeValue> to) {
+  void request(Supplier<String> line, Optional<Shard> only, Fact request, Optional<NodeValue> to) {
     if (recorder != null) {
-      recorder.request(line.get(), Optional.empty(), request, to);
+      recorder.request(line.get(), only, request, to);
     }
   }
 

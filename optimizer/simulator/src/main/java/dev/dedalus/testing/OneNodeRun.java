@@ -4,9 +4,11 @@ import dev.dedalus.courier.Columns;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.semantics.ObservedRelations;
 import dev.dedalus.semantics.RejectReply;
-import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ScriptPhase;
 import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.simulation.Fingerprint;
+import dev.dedalus.simulation.History;
+import dev.dedalus.simulation.ReplyValues;
 import dev.dedalus.simulation.network.SimulatedClocks;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Rule;
@@ -27,10 +29,8 @@ import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -70,9 +70,9 @@ final class OneNodeRun {
   private long moment;
 
   /** A generated client, with the latest value of each column of its replies. */
-  private static final class Client {
+  private final class Client {
     private final int index;
-    private final Map<Relation.Column, Value> known = new HashMap<>();
+    private final ReplyValues known = new ReplyValues(model.service().typed());
     private int sent;
 
     private Client(int index) {
@@ -133,7 +133,9 @@ final class OneNodeRun {
 
   private void execute(ScriptEvent event) {
     if (event.action() instanceof ScriptEvent.Ask ask) {
-      send(History.withClient(ask.request(), names.session(ask.client()), TestRun.columns(ask)));
+      send(
+          History.withClient(
+              ask.request(), names.session(ask.client()), ScriptProgress.columns(ask)));
       return;
     }
     narration.note(() -> Narration.statement(event));
@@ -217,7 +219,7 @@ final class OneNodeRun {
                   client.index,
                   ++client.sent,
                   client.known));
-      GeneratedClients.remember(model.service().typed(), reply, client.known);
+      client.known.add(reply);
       if (client.sent == clients().requests()) {
         unfinished.remove(client);
       }
@@ -235,7 +237,7 @@ final class OneNodeRun {
 
   private Fact transact(Fact request) {
     if (!model.isBackground(request)) {
-      narration.request(() -> show(request), request, Optional.empty());
+      narration.request(() -> show(request), Optional.empty(), request, Optional.empty());
     }
     boolean isRead = model.request(request.relation()).isRead();
     latest = isRead ? latest : latest.next(latest.now());

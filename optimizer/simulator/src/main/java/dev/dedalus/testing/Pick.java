@@ -1,5 +1,6 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.simulation.NodeTimers;
 import dev.dedalus.simulation.network.InFlight;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;

@@ -8,6 +8,10 @@ import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.ObservedRelations;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.simulation.Execution;
+import dev.dedalus.simulation.Fingerprint;
+import dev.dedalus.simulation.History;
+import dev.dedalus.simulation.SimulatedProcess;
 import dev.dedalus.syntax.TestProperties;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -28,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PropertyMonitor {
   private final TestSetup setup;
-  private final SimulatedCluster cluster;
+  private final Execution execution;
+  private final StepRecorder steps;
   private final ActiveFaults faults;
   private final History history;
   private final Map<String, List<Watched>> watched = new HashMap<>();
@@ -54,11 +59,12 @@ final class PropertyMonitor {
     }
   }
 
-  PropertyMonitor(TestSetup setup, SimulatedCluster cluster, ActiveFaults faults, History history) {
+  PropertyMonitor(TestSetup setup, Execution execution, StepRecorder steps, ActiveFaults faults) {
     this.setup = setup;
-    this.cluster = cluster;
+    this.execution = execution;
     this.faults = faults;
-    this.history = history;
+    this.steps = steps;
+    this.history = execution.history();
     for (Component component : setup.program.components()) {
       List<Watched> own = new ArrayList<>();
       for (Relation relation : ObservedRelations.of(component)) {
@@ -78,7 +84,7 @@ final class PropertyMonitor {
                 .filter(global -> global.kind() != Relation.Kind.COMPONENT)
                 .anyMatch(global -> setup.readByProperties.contains(global.name()));
     this.hasInvariants = setup.hasInvariants();
-    cluster.network().shards().forEach(shard -> views.add(new ShardView(shard)));
+    execution.network().shards().forEach(shard -> views.add(new ShardView(shard)));
   }
 
   /**
@@ -94,7 +100,7 @@ final class PropertyMonitor {
       historyVersion = history.version();
       down = Set.copyOf(faults.down());
     }
-    List<NodeValue> touched = cluster.takeTouched();
+    List<NodeValue> touched = steps.takeTouched();
     for (ShardView view : views) {
       touched.forEach(node -> read(view, node));
       view.derived = othersChanged ? null : view.derived;
@@ -105,9 +111,9 @@ final class PropertyMonitor {
   }
 
   private void followSplit() {
-    if (views.size() * setup.processes.size() != cluster.processes().size()) {
+    if (views.size() * setup.processes.size() != execution.processes().size()) {
       ShardView ancestor = views.getFirst();
-      views = cluster.network().shards().stream().map(ShardView::new).toList();
+      views = execution.network().shards().stream().map(ShardView::new).toList();
       for (ShardView child : views) {
         ancestor.ever.stream().filter(fact -> !isForeign(child, fact)).forEach(child.ever::add);
       }
@@ -144,7 +150,7 @@ final class PropertyMonitor {
   private Optional<Set<Fact>> rows(Shard shard, NodeValue node, Watched each) {
     Relation relation = each.relation();
     List<Row> rows = new ArrayList<>();
-    for (SimulatedProcess process : cluster.processes(shard)) {
+    for (SimulatedProcess process : execution.processes(shard)) {
       if (process.node.equals(node)) {
         NodeState state = process.scheduling().state();
         if (!state.isStarted()) {

@@ -1,5 +1,7 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.simulation.NodeTimers;
+import dev.dedalus.simulation.SimulatedProcess;
 import dev.dedalus.simulation.network.InFlight;
 import dev.dedalus.simulation.network.ManualScheduling;
 import dev.dedalus.syntax.ScriptEvent;
@@ -28,7 +30,7 @@ final class RandomScheduler {
   /** A run without further requests ends after this many events per process without a change. */
   private static final int STAGNANT_EVENTS = 16;
 
-  private final Execution run;
+  private final TestRun run;
   private final FaultMix mix;
   private final boolean injects;
   private final SplittableRandom random;
@@ -42,7 +44,7 @@ final class RandomScheduler {
 
   private record Channel(double lossRate, double delayRate) {}
 
-  RandomScheduler(Execution run, FaultMix.Scope scope, SplittableRandom random) {
+  RandomScheduler(TestRun run, FaultMix.Scope scope, SplittableRandom random) {
     this.run = run;
     this.mix = FaultMix.draw(run.setup, scope, random);
     this.injects = scope != FaultMix.Scope.NONE;
@@ -88,13 +90,13 @@ final class RandomScheduler {
   }
 
   private boolean isStagnant() {
-    return eventsSinceChange > STAGNANT_EVENTS * run.cluster.processes().size()
+    return eventsSinceChange > STAGNANT_EVENTS * run.execution.processes().size()
         && run.script.next().isEmpty()
         && IntStream.range(0, run.clients.count()).noneMatch(this::hasWork);
   }
 
   private long now() {
-    return run.cluster.nowMillis();
+    return run.execution.nowMillis();
   }
 
   private long afterThinking() {
@@ -142,8 +144,8 @@ final class RandomScheduler {
     int chosenProcess = -1;
     int chosenTimer = -1;
     double total = 0;
-    for (int process = 0; process < run.cluster.processes().size(); process++) {
-      List<NodeTimers.Timer> armed = run.cluster.processes().get(process).timers.armed();
+    for (int process = 0; process < run.execution.processes().size(); process++) {
+      List<NodeTimers.Timer> armed = run.execution.processes().get(process).timers.armed();
       for (int timer = 0; timer < armed.size() && run.canStep(process); timer++) {
         double weight =
             Math.min(1, 4.0 * run.setup.timeScaleMillis / armed.get(timer).periodMillis());
@@ -157,13 +159,13 @@ final class RandomScheduler {
     if (chosenProcess >= 0) {
       fireRepeatedly(
           chosenProcess,
-          run.cluster.processes().get(chosenProcess).timers.armed().get(chosenTimer));
+          run.execution.processes().get(chosenProcess).timers.armed().get(chosenTimer));
     }
   }
 
   private void fireRepeatedly(int process, NodeTimers.Timer timer) {
     for (int left = 1 + random.nextInt(3); left > 0 && run.canStep(process); left--) {
-      int index = run.cluster.processes().get(process).timers.armed().indexOf(timer);
+      int index = run.execution.processes().get(process).timers.armed().indexOf(timer);
       if (index >= 0) {
         step(process, List.of(), index);
       }
@@ -172,7 +174,7 @@ final class RandomScheduler {
 
   /** Runs a step of a random process that has something to take, and returns whether one has. */
   private boolean stepAny() {
-    int count = run.cluster.processes().size();
+    int count = run.execution.processes().size();
     int chosen = -1;
     int busy = 0;
     for (int process = 0; process < count; process++) {
@@ -183,7 +185,7 @@ final class RandomScheduler {
     if (chosen < 0) {
       return false;
     }
-    SimulatedProcess process = run.cluster.processes().get(chosen);
+    SimulatedProcess process = run.execution.processes().get(chosen);
     int gateEvents = process.scheduling().gateEvents();
     if (gateEvents > 0 && (!hasArrivals(process) || random.nextBoolean())) {
       run.apply(new Action.GateEvent(chosen, random.nextInt(gateEvents)));
@@ -194,7 +196,7 @@ final class RandomScheduler {
   }
 
   private boolean isBusy(int index) {
-    SimulatedProcess process = run.cluster.processes().get(index);
+    SimulatedProcess process = run.execution.processes().get(index);
     List<InFlight> waiting = process.scheduling().waiting();
     for (int i = waiting.size() - 1; i >= 0 && !arrivalMillis.containsKey(waiting.get(i)); i--) {
       decideFate(index, process, i);
@@ -207,7 +209,7 @@ final class RandomScheduler {
     List<InFlight> waiting = process.scheduling().waiting();
     InFlight message = waiting.get(position);
     Channel channel = channels.computeIfAbsent(message.message().relation(), name -> drawChannel());
-    if (Execution.canLose(process, message) && random.nextDouble() < channel.lossRate()) {
+    if (TestRun.canLose(process, message) && random.nextDouble() < channel.lossRate()) {
       run.apply(new Action.Drop(index, Pick.ofMessage(waiting, position)));
     } else if (random.nextDouble() < channel.delayRate()) {
       run.coverage.count(FaultKind.DELAYED_MESSAGE);
@@ -268,13 +270,13 @@ final class RandomScheduler {
   }
 
   private void step(int index, List<Pick> messages, int timer) {
-    SimulatedProcess process = run.cluster.processes().get(index);
+    SimulatedProcess process = run.execution.processes().get(index);
     List<Pick> timers =
         timer < 0 ? List.of() : List.of(Pick.ofTimer(process.timers.armed(), timer));
     int forgetting = random.nextBoolean() ? ManualScheduling.FORGET_ALL : 1 + random.nextInt(3);
     run.apply(new Action.Step(index, messages, timers, forgetting));
-    long signature = run.cluster.lastSignature();
-    if (run.cluster.lastStepDecided()) {
+    long signature = run.steps.lastSignature();
+    if (run.steps.lastStepDecided()) {
       injector.afterDecision(run.setup.nodes.indexOf(process.node));
     }
     if (signature != 0) {
@@ -304,9 +306,9 @@ final class RandomScheduler {
     for (int client = 0; client < run.clients.count(); client++) {
       next = hasWork(client) ? Math.min(next, clientMillis[client]) : next;
     }
-    for (int process = 0; process < run.cluster.processes().size(); process++) {
+    for (int process = 0; process < run.execution.processes().size(); process++) {
       if (run.canStep(process)) {
-        next = Math.min(next, nextArrivalMillis(run.cluster.processes().get(process)));
+        next = Math.min(next, nextArrivalMillis(run.execution.processes().get(process)));
       }
     }
     if (next == NodeTimers.NEVER && !injector.hasActiveFaults()) {

@@ -1,6 +1,7 @@
 package dev.dedalus.testing;
 
 import dev.dedalus.evaluate.NodeState;
+import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.linearizability.LinearizationSearch;
@@ -8,6 +9,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.simulation.History;
 import dev.dedalus.syntax.TestProperties;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value;

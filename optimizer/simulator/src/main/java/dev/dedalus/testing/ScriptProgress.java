@@ -1,9 +1,14 @@
 package dev.dedalus.testing;
 
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.simulation.Call;
+import dev.dedalus.simulation.Fingerprint;
+import dev.dedalus.simulation.History;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.ScriptEvent;
+import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Fact;
+import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,10 +22,8 @@ final class ScriptProgress {
   private final GeneratedClients clients;
   private final Narration narration;
   private final List<ScriptEvent> next = new ArrayList<>();
-  private final List<Awaited> awaited = new ArrayList<>();
+  private final List<Call> awaited = new ArrayList<>();
   private int phase = -1;
-
-  private record Awaited(Fact request, Optional<NodeValue> to, int repliesBefore) {}
 
   ScriptProgress(
       TestSetup setup,
@@ -47,6 +50,11 @@ final class ScriptProgress {
     return next;
   }
 
+  /** Returns the index of the current phase; the number of phases at the end of the script. */
+  int phase() {
+    return Math.min(phase, setup.phases.size());
+  }
+
   /** Whether the next statement waits for quiet. Clients at the very beginning do not. */
   boolean waitsForQuiet() {
     return setup.phases.get(phase).afterQuiet()
@@ -61,7 +69,11 @@ final class ScriptProgress {
     }
     CheckedProgram program = setup.program;
     if (!(event.action() instanceof ScriptEvent.Ask)) {
-      narration.fault(() -> Narration.statement(event), concerned(event.action()));
+      List<NodeValue> nodes = concerned(event.action());
+      narration.fault(
+          () -> Narration.statement(event),
+          faults.onlyCrashingShard().filter(_ -> !nodes.isEmpty()),
+          nodes);
     }
     switch (event.action()) {
       case ScriptEvent.Ask ask -> ask(event, ask, target);
@@ -92,39 +104,44 @@ final class ScriptProgress {
 
   private void ask(ScriptEvent event, ScriptEvent.Ask ask, int target) {
     Fact request =
-        History.withClient(
-            ask.request(), setup.clients.session(ask.client()), TestRun.columns(ask));
+        History.withClient(ask.request(), setup.clients.session(ask.client()), columns(ask));
     Optional<NodeValue> to = ask.to().map(members -> setup.program.nodes(members).getFirst());
-    if (!setup.request(ask.request()).replies().isEmpty()) {
-      awaited.add(new Awaited(request, to, history.replyCount(request)));
-    }
-    narration.request(() -> Printer.print(event), request, to);
-    history.send(request, to, target);
+    awaited.add(history.call(request, to));
+    narration.request(
+        () -> Printer.print(event),
+        Optional.of(history.shard(request)).filter(shard -> shard.count() > 1),
+        request,
+        to);
+    history.send(awaited.getLast(), target);
+  }
+
+  /** Returns the columns of a request in a script. */
+  static List<Value> columns(ScriptEvent.Ask ask) {
+    return ask.columns().stream().map(column -> ((Term.Constant) column).value()).toList();
   }
 
   boolean awaitsReply() {
-    return awaited.stream().anyMatch(this::isOpen);
+    return awaited.stream().anyMatch(Call::isOpen);
   }
 
   /** Returns the unanswered requests as text. */
   List<String> open() {
     return awaited.stream()
-        .filter(this::isOpen)
-        .map(one -> history.showRequest(one.request()))
+        .filter(Call::isOpen)
+        .map(one -> setup.showRequest(one.request()))
         .toList();
-  }
-
-  private boolean isOpen(Awaited one) {
-    return history.replyCount(one.request()) == one.repliesBefore();
   }
 
   /** Sends the unanswered requests again. */
   void retry(int target) {
-    for (Awaited one : awaited) {
-      if (isOpen(one)) {
+    for (Call one : awaited) {
+      if (one.isOpen()) {
         narration.request(
-            () -> history.showRequest(one.request()) + " again", one.request(), one.to());
-        history.send(one.request(), one.to(), target);
+            () -> setup.showRequest(one.request()) + " again",
+            Optional.empty(),
+            one.request(),
+            one.to());
+        history.send(one, target);
       }
     }
   }
@@ -137,7 +154,7 @@ final class ScriptProgress {
   long fingerprint() {
     long open =
         awaited.stream()
-            .filter(this::isOpen)
+            .filter(Call::isOpen)
             .mapToLong(one -> Fingerprint.of(one.request().relation(), one.request().row()))
             .sum();
     long left = next.stream().mapToLong(event -> Fingerprint.of(Printer.print(event))).sum();

@@ -2,6 +2,7 @@ package dev.dedalus.testing;
 
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.syntax.Rule;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Adds up the runs of a test, and turns them into its result. */
@@ -100,12 +102,12 @@ final class SearchTotals {
   }
 
   /** Returns the result of a run that its seed repeats. */
-  TestResult failedWithSeed(Execution.Outcome failed, long seed) {
+  TestResult failedWithSeed(TestRun.Outcome failed, long seed) {
     return result(Optional.of(failure(failed, Optional.of(seed))), Optional.empty());
   }
 
   /** Returns the result of a run that {@code --replay} repeats. */
-  TestResult failed(Execution.Outcome found, Execution.Outcome shrunk, Optional<Long> seed) {
+  TestResult failed(TestRun.Outcome found, TestRun.Outcome shrunk, Optional<Long> seed) {
     Schedule schedule = shrunk.schedule();
     return result(
         Optional.of(failure(shrunk, seed)),
@@ -121,13 +123,12 @@ final class SearchTotals {
     return (int) schedule.actions().stream().filter(one -> !(one instanceof Action.Elapse)).count();
   }
 
-  private TestResult.Failure failure(Execution.Outcome failed, Optional<Long> seed) {
+  private TestResult.Failure failure(TestRun.Outcome failed, Optional<Long> seed) {
     Violation violation = failed.violation().orElseThrow();
     boolean stalls =
         violation.check().equals("replies") || violation.check().startsWith("eventually");
     long stepsMax = stalls ? TRACED_PROGRESS_STEPS : FairScheduler.STEPS_MAX;
-    RecordedRun recorded =
-        record(setup, failed.schedule(), execution -> execution.finish(stepsMax));
+    RecordedRun recorded = record(setup, failed.schedule(), run -> run.finish(stepsMax));
     return new TestResult.Failure(
         seed,
         violation.reason(),
@@ -138,9 +139,15 @@ final class SearchTotals {
   }
 
   /** Repeats a run with a recorder. */
-  static RecordedRun record(TestSetup setup, Schedule start, Consumer<Execution> rest) {
+  static RecordedRun record(TestSetup setup, Schedule start, Consumer<TestRun> rest) {
+    return record(setup, start, _ -> true, rest);
+  }
+
+  /** Repeats a run, and records the steps of some shards. */
+  static RecordedRun record(
+      TestSetup setup, Schedule start, Predicate<Shard> isShown, Consumer<TestRun> rest) {
     RunRecorder recorder = new RunRecorder(setup.placement, setup.clients::show);
-    Execution.run(setup, start, new Narration(recorder), rest)
+    TestRun.run(setup, start, new Narration(recorder, isShown), rest)
         .violation()
         .filter(violation -> !violation.rows().isEmpty())
         .ifPresent(violation ->

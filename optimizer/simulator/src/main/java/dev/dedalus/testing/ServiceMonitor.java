@@ -2,6 +2,8 @@ package dev.dedalus.testing;
 
 import dev.dedalus.evaluate.Abandonment;
 import dev.dedalus.semantics.RejectReply;
+import dev.dedalus.simulation.Execution;
+import dev.dedalus.simulation.History;
 import dev.dedalus.testing.service.ServerTest;
 import dev.dedalus.testing.service.ServiceHistory;
 import dev.dedalus.testing.service.Stamp;
@@ -19,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class ServiceMonitor {
 
   private final ServiceHistory checker;
-  private final SimulatedCluster cluster;
+  private final TestSetup setup;
+  private final Execution execution;
+  private final StepRecorder steps;
   private final History history;
   private final Map<History.RequestId, List<Stamp>> stamps = new HashMap<>();
 
@@ -28,14 +32,16 @@ final class ServiceMonitor {
   /** Present if the service needs more of a router than the transport of its requests. */
   final Optional<SimulatedRouter> router;
 
-  ServiceMonitor(ServiceHistory checker, Execution run) {
+  ServiceMonitor(ServiceHistory checker, TestRun run) {
     this.checker = checker;
-    this.cluster = run.cluster;
+    this.setup = run.setup;
+    this.execution = run.execution;
+    this.steps = run.steps;
     this.history = run.history;
     this.transactions = new Transactions(checker);
     this.router =
         run.setup.needsRouter
-            ? Optional.of(new SimulatedRouter(run, transactions))
+            ? Optional.of(new SimulatedRouter(run, transactions, this::add))
             : Optional.empty();
     router.ifPresent(one -> history.routeThrough(one::take));
   }
@@ -46,24 +52,22 @@ final class ServiceMonitor {
    * @throws Violation if one breaks a promise
    */
   void update() {
-    for (StampRecorder.Applied applied : cluster.stamps().takeApplied()) {
+    for (StampRecorder.Applied applied : steps.stamps().takeApplied()) {
       applied
           .background()
           .or(() -> history.request(applied.id()).map(ServerTest::withoutLow))
           .filter(_ -> router.isPresent())
           .ifPresent(request -> transactions.add(request, applied));
       if (applied.background().isPresent()
-          && applied.stamp().now() > cluster.clocks().correctMillis()) {
+          && applied.stamp().now() > execution.clocks().correctMillis()) {
         throw Violation.ofSafety(
             "now",
             "`now` is ahead of the correct clocks",
             List.of(Transactions.show(applied.background().get())));
       }
     }
-    for (StampRecorder.Use use : cluster.stamps().take()) {
-      router
-          .filter(_ -> !use.isCommand())
-          .ifPresent(one -> one.served(use).forEach(request -> add(request, use)));
+    for (StampRecorder.Use use : steps.stamps().take()) {
+      router.filter(_ -> !use.isCommand()).ifPresent(one -> one.served(use));
       // After a split, each child also executes the remaining commands for the other's keys.
       history
           .request(use.id())
@@ -80,7 +84,7 @@ final class ServiceMonitor {
     if (known.contains(stamp)) {
       return;
     }
-    long correct = cluster.clocks().correctMillis();
+    long correct = execution.clocks().correctMillis();
     if (stamp.now() > correct) {
       throw violation("`now` is ahead of the correct clocks", request, use, "they show " + correct);
     }
@@ -98,7 +102,7 @@ final class ServiceMonitor {
 
   private Violation violation(String reason, Fact request, StampRecorder.Use use, String detail) {
     String execution =
-        "%s on %s with %s".formatted(history.showRequest(request), use.server(), show(use.stamp()));
+        "%s on %s with %s".formatted(setup.showRequest(request), use.server(), show(use.stamp()));
     return Violation.ofSafety(reason, reason, List.of(execution, detail));
   }
 
@@ -147,15 +151,15 @@ final class ServiceMonitor {
    */
   private boolean isExcused(History.Operation operation) {
     Value failed = Value.of(RejectReply.Kind.FAILED.text());
-    return (cluster.hasAbandoned(Abandonment.Cause.BUDGET)
-            || (cluster.hasFailedStep() && checker.isRead(operation.request())))
+    return (steps.hasAbandoned(Abandonment.Cause.BUDGET)
+            || (steps.hasFailedStep() && checker.isRead(operation.request())))
         && operation.reply().stream()
             .filter(reply -> reply.relation().equals(RejectReply.NAME))
             .anyMatch(reply -> reply.row().get(1 + RejectReply.KIND_COLUMN).equals(failed));
   }
 
   private String show(History.@Nullable Operation operation, ServiceHistory.Call call) {
-    return (operation == null ? Transactions.show(call.request()) : history.show(operation))
+    return (operation == null ? Transactions.show(call.request()) : setup.show(operation))
         + call.stamps().stream().map(stamp -> "; " + show(stamp)).collect(Collectors.joining());
   }
 
@@ -163,8 +167,8 @@ final class ServiceMonitor {
   private void checkRetries(History.Operation operation) {
     List<Fact> replies = history.replies(operation.id());
     if (replies.size() > 1 && !checker.isRead(operation.request())) {
-      List<String> lines = new ArrayList<>(List.of(history.showRequest(operation.request())));
-      replies.forEach(reply -> lines.add(history.show(reply)));
+      List<String> lines = new ArrayList<>(List.of(setup.showRequest(operation.request())));
+      replies.forEach(reply -> lines.add(setup.show(reply)));
       throw Violation.ofSafety("retry", "a command has received different replies", lines);
     }
   }

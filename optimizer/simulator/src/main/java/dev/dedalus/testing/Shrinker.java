@@ -25,11 +25,11 @@ final class Shrinker {
   private final TestSetup setup;
   private final String check;
   private final long progressSteps;
-  private Execution.Outcome best;
+  private TestRun.Outcome best;
   private boolean finishes = true;
   private long stepsLeft = STEPS_MAX;
 
-  private Shrinker(TestSetup setup, Execution.Outcome failed, long progressSteps) {
+  private Shrinker(TestSetup setup, TestRun.Outcome failed, long progressSteps) {
     this.setup = setup;
     this.best = failed;
     this.check = failed.violation().orElseThrow().check();
@@ -37,12 +37,12 @@ final class Shrinker {
   }
 
   /** Returns a run that fails the same check, and is at most as long. */
-  static Execution.Outcome shrink(TestSetup setup, Execution.Outcome failed) {
+  static TestRun.Outcome shrink(TestSetup setup, TestRun.Outcome failed) {
     for (long progressSteps : PROGRESS_STEPS) {
       Shrinker shrinker = new Shrinker(setup, failed, progressSteps);
       shrinker.run();
-      Execution.Outcome confirmed =
-          Execution.run(
+      TestRun.Outcome confirmed =
+          TestRun.run(
               setup,
               shrinker.best.schedule(),
               Narration.NONE,
@@ -68,18 +68,18 @@ final class Shrinker {
     }
   }
 
-  private Execution.Outcome execute(Schedule schedule) {
-    Execution.Outcome outcome =
-        Execution.run(
+  private TestRun.Outcome execute(Schedule schedule) {
+    TestRun.Outcome outcome =
+        TestRun.run(
             setup,
             schedule,
             Narration.NONE,
-            finishes ? run -> run.finish(progressSteps) : Execution::checkHistory);
+            finishes ? run -> run.finish(progressSteps) : TestRun::checkHistory);
     stepsLeft -= outcome.coverage().steps;
     return outcome;
   }
 
-  private boolean failsAlike(Execution.Outcome outcome) {
+  private boolean failsAlike(TestRun.Outcome outcome) {
     return outcome.violation().filter(found -> found.check().equals(check)).isPresent();
   }
 
@@ -99,7 +99,7 @@ final class Shrinker {
     if (stepsLeft <= 0 || candidate.equals(best.schedule())) {
       return false;
     }
-    Execution.Outcome outcome = execute(candidate);
+    TestRun.Outcome outcome = execute(candidate);
     boolean better = failsAlike(outcome) && cost(outcome.schedule()) < cost(best.schedule());
     best = better ? outcome : best;
     return better;

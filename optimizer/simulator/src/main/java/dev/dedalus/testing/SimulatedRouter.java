@@ -1,300 +1,236 @@
 package dev.dedalus.testing;
 
-import dev.dedalus.courier.Courier;
-import dev.dedalus.courier.Low;
-import dev.dedalus.courier.NodeSpace;
+import dev.dedalus.courier.Columns;
 import dev.dedalus.courier.ReplyMerger;
-import dev.dedalus.courier.ServerLinks;
-import dev.dedalus.courier.WaitScheduler;
+import dev.dedalus.courier.RowRouter;
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.placement.Shard;
-import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Request;
-import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.semantics.contract.ServiceContract;
-import dev.dedalus.semantics.contract.ToRouter;
-import dev.dedalus.semantics.contract.ToRouter.Notification;
+import dev.dedalus.simulation.Call;
+import dev.dedalus.simulation.History;
+import dev.dedalus.simulation.NodeClocks;
 import dev.dedalus.simulation.network.ShardedNetwork;
-import dev.dedalus.simulation.network.SimulatedNetwork;
 import dev.dedalus.testing.service.ServerTest;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
-import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
- * Runs a router's {@link Courier}, {@link WaitScheduler} and {@link ReplyMerger} in a test of a
- * service. It reacts after each action, and resends a request when its client does. A split
- * replaces it, as a migration does. It has no admission, and refuses no request
- * (docs/decisions/0075-routers-are-couriers.md).
+ * Connects the clients of a test to a real router, and that router to the servers of a service. The
+ * router runs after each action. A split replaces it, as a migration does.
  */
 final class SimulatedRouter {
-  private static final String NOT_YET = RouterProtocol.name(ToRouter.NotYet.class);
-
-  /** After this many messages and firings, the courier rests, because periodic work never ends. */
+  /**
+   * After this many messages and firings, the courier is cut off, because periodic work never ends.
+   */
   static final int BACKGROUND_MAX = 150;
 
   /** The waits of the generated clients. The longest lasts until the faults have stopped. */
   private static final List<Long> WAITS_MILLIS =
       List.of(0L, 20L, 20L, 300L, 2_000L, 1_000_000_000L, 1_000_000_000L);
 
-  private static final int LOST_ONE_IN = 12;
-  private static final int FIRST_FIELD = 3;
+  /** In one run of four, the window is so small that the router refuses requests. */
+  private static final List<Integer> WINDOWS = List.of(2, 4_096, 4_096, 4_096);
 
-  /** While faults last, some runs vary the free space among these, so that messages are parked. */
-  private static final List<Long> FREE_BYTES = List.of(0L, 0L, 600L, 6_000L, 40_000L, 1_000_000L);
-
-  private static final int SPACE_CHANGES_ONE_IN = 100;
-
-  private final Execution run;
-  private final CheckedProgram program;
+  private final TestRun run;
   private final ServiceContract contract;
   private final Transactions transactions;
   private final SplittableRandom random;
-  private final Map<Fact, Long> deadlines = new LinkedHashMap<>();
-  private final Map<History.RequestId, Sent> attempts = new LinkedHashMap<>();
-  private final Map<History.RequestId, MergedRead> reads = new LinkedHashMap<>();
-  private final Set<Fact> known = new HashSet<>();
-  private List<SimulatedNetwork> networks;
-  private Optional<Courier> courier;
-  private WaitScheduler<Fact> scheduler;
+  private final int window;
+  private final RouterNetwork network;
 
-  /**
-   * The last attempt of each client's command that had to wait. The network delivers it again
-   * later.
-   */
-  private final Map<Value, Fact> duplicates = new LinkedHashMap<>();
+  /** The attempts of clients that have not ended. */
+  private final List<Attempt> attempts = new ArrayList<>();
 
-  private final boolean isShortOfSpace;
-  private long freeBytes = Long.MAX_VALUE;
-  private int duplicatedAt;
-  private long lastNumber;
+  /** The requests that the router has ended without a refusal, and may therefore still send. */
+  private final Set<History.RequestId> accepted = new HashSet<>();
+
+  /** The ends of the waits of the calls that have been sent. */
+  private final Map<Call, Long> deadlines = new LinkedHashMap<>();
+
+  /** The times of the reads in the router's own sessions. */
+  private final Map<History.RequestId, List<StampRecorder.Use>> served = new HashMap<>();
+
+  private final BiConsumer<Fact, StampRecorder.Use> stamps;
+  private RowRouter router;
+  private long startMillis;
+  private Optional<Message> delivered = Optional.empty();
   private boolean allowsWaits = true;
 
-  private record Sent(WaitScheduler<Fact>.Attempt attempt, Fact request) {}
+  private record Attempt(Call call, boolean waits, Optional<MergedRead> merged) {}
 
-  SimulatedRouter(Execution run, Transactions transactions) {
+  /**
+   * Starts a router.
+   *
+   * @param stamps receives a client's request with each time at which it was read in a session of
+   *     the router
+   */
+  SimulatedRouter(
+      TestRun run, Transactions transactions, BiConsumer<Fact, StampRecorder.Use> stamps) {
     this.run = run;
-    this.program = run.setup.program;
-    this.contract = ServiceContract.of(program);
+    this.contract = ServiceContract.of(run.setup.program);
     this.transactions = transactions;
+    this.stamps = stamps;
     this.random = new SplittableRandom(run.seed);
-    this.isShortOfSpace = contract.hasFlowControl() && random.nextBoolean();
-    start();
+    this.window = WINDOWS.get(random.nextInt(WINDOWS.size()));
+    this.network = new RouterNetwork(run, contract, random, this::checkSent);
+    this.router = start();
   }
 
-  private void start() {
-    networks = run.cluster.network().networks();
-    ServerLinks links = ShardedNetwork.links(program, networks::get);
-    courier =
-        Optional.of(contract)
-            .filter(ServiceContract::needsCourier)
-            .map(_ ->
-                new Courier(
-                    contract,
-                    networks.size(),
-                    Courier.Rank.ONLY,
-                    links,
-                    this::space,
-                    run.cluster::nowMillis));
-    scheduler =
-        new WaitScheduler<>(
-            contract, networks.size(), links, run.cluster::nowMillis, this::attempt);
+  private RowRouter start() {
+    int shards = run.execution.network().shards().size();
+    startMillis = run.execution.nowMillis();
+    network.connect(isResting());
+    return run.setup
+        .routers()
+        .create(
+            shards == 1 ? run.setup.placement : run.setup.placement.withShards(shards),
+            network,
+            window);
+  }
+
+  /** Waiters continue at the new router. Other requests are lost until their clients retry them. */
+  private void restart() {
+    List<Call> waiters = attempts.stream().filter(Attempt::waits).map(Attempt::call).toList();
     attempts.clear();
-    reads.clear();
-    deadlines.keySet().forEach(this::await);
+    router = start();
+    waiters.forEach(this::submit);
   }
 
-  private NodeSpace.Report space(int shard) {
-    NodeSpace.Report ample = NodeSpace.UNLIMITED.report(shard);
-    return new NodeSpace.Report(
-        shard, 1, Math.min(freeBytes, ample.freeBytes()), ample.number(), ample.nextNumber());
+  /** Takes a request or its retry. The router sends a new request to this server first. */
+  void take(Call call, NodeValue server) {
+    if (!deadlines.containsKey(call)) {
+      cancelWait(call);
+      deadlines.put(call, run.execution.nowMillis() + drawWaitMillis(call.request()));
+    }
+    if (attempts.stream().noneMatch(one -> one.waits() && one.call().equals(call))) {
+      network.preferring(server, () -> submit(call));
+    }
   }
 
-  /** Takes a request or its retry, or returns false if it goes to the servers as it is. */
-  boolean take(Fact request, NodeValue server) {
-    boolean isNew = known.add(request);
-    if (isNew) {
-      deadlines.keySet().stream()
-          .filter(one -> one.row().get(0).equals(request.row().get(0)))
-          .toList()
-          .forEach(this::cancel);
-    }
-    if (ReplyMerger.isNeededBy(program, request.relation())) {
-      askAll(request, server);
-      return true;
-    }
-    // Only generated clients have their id as their low, and one request at a time.
+  /** Only generated clients have their id as their low, and one request at a time. */
+  private long drawWaitMillis(Fact request) {
     boolean mayWait =
-        isNew
-            && allowsWaits
+        allowsWaits
             && contract.canWait(request.relation())
             && run.setup.clients.isGenerated(request.row().get(0));
-    long millis = mayWait ? WAITS_MILLIS.get(random.nextInt(WAITS_MILLIS.size())) : 0;
-    if (millis > 0) {
-      deadlines.put(request, run.cluster.nowMillis() + millis);
-      await(request);
-    } else {
-      attempts.values().stream()
-          .filter(sent -> sent.attempt().waiters().contains(request))
-          .forEach(sent -> submit(sent.request(), server));
+    return mayWait ? WAITS_MILLIS.get(random.nextInt(WAITS_MILLIS.size())) : 0;
+  }
+
+  /** Ends the wait of the request that a client has given up for the next one. */
+  private void cancelWait(Call next) {
+    Row row = next.request().row();
+    if (attempts.stream()
+        .anyMatch(one -> one.waits() && one.call().request().row().get(0).equals(row.get(0)))) {
+      router.release((ClientValue) row.get(0), new Columns(row.values()).number(1));
     }
-    return deadlines.containsKey(request);
   }
 
-  private void cancel(Fact request) {
-    deadlines.remove(request);
-    scheduler.remove(request);
+  private void submit(Call call) {
+    Fact request = call.request();
+    long waitMillis =
+        allowsWaits ? Math.max(0, deadlines.getOrDefault(call, 0L) - run.execution.nowMillis()) : 0;
+    Optional<MergedRead> merged =
+        ReplyMerger.isNeededBy(run.setup.program, request.relation())
+            ? Optional.of(new MergedRead(run, request, transactions))
+            : Optional.empty();
+    Attempt attempt = new Attempt(call, waitMillis > 0, merged);
+    attempts.add(attempt);
+    router.submit(request, waitMillis, outcome -> ended(attempt, outcome));
   }
 
-  private void await(Fact request) {
-    int shard =
-        ShardedNetwork.key(program, request.relation(), columns(request))
-            .map(key -> Shard.ofKey(key, networks.size()).index())
-            .orElse(0);
-    scheduler.add(
-        request,
-        new Fact(request.relation(), request.row().slice(FIRST_FIELD, request.row().arity())),
-        shard,
-        Objects.requireNonNull(deadlines.get(request)) - run.cluster.nowMillis());
-  }
-
-  private void attempt(WaitScheduler<Fact>.Attempt attempt) {
-    Fact request = attempt.waiters().getFirst();
-    Fact own = contract.isRead(request.relation()) ? inOwnSession(request) : request;
-    Fact sent =
-        attempt.isLast()
-            ? own
-            : with(own, 2, Value.of(new Low.WaitAttempt(++lastNumber).encoded()));
-    attempts.put(id(sent), new Sent(attempt, sent));
-    run.narration.note(() ->
-        "the router tries "
-            + run.history.showRequest(request)
-            + (attempt.isLast() ? " at the end of its wait" : ", which may wait"));
-    submit(sent, anyServer(sent));
-  }
-
-  private NodeValue anyServer(Fact request) {
-    return run.history
-        .receiver(request.relation(), random.nextInt(run.setup.nodes.size()))
-        .orElseThrow();
-  }
-
-  private void askAll(Fact request, NodeValue server) {
-    History.RequestId id =
-        reads.entrySet().stream()
-            .filter(read -> read.getValue().request.equals(request))
-            .map(Map.Entry::getKey)
-            .findFirst()
-            .orElseGet(() -> id(inOwnSession(request)));
-    reads.computeIfAbsent(id, _ -> new MergedRead(run, request, transactions));
-    networks.forEach(shard ->
-        shard.submit((ClientValue) id.client(), request.relation(), columns(request), server));
-  }
-
-  private void submit(Fact request, NodeValue server) {
-    run.cluster
-        .network()
-        .submit((ClientValue) request.row().get(0), request.relation(), columns(request), server);
+  private void ended(Attempt attempt, RowRouter.Outcome outcome) {
+    Fact request = attempt.call().request();
+    require(attempts.remove(attempt), "the router ends a request twice", request);
+    if (!(outcome instanceof RowRouter.Refused)) {
+      accepted.add(run.history.id(request).orElseThrow());
+    }
+    switch (outcome) {
+      case RowRouter.Replied(Fact row) -> {
+        attempt
+            .merged()
+            .ifPresentOrElse(
+                read -> read.check(row),
+                () ->
+                    delivered
+                        .map(reply ->
+                            served.get(new History.RequestId(reply.location(), reply.row().get(0))))
+                        .ifPresent(uses -> uses.forEach(use -> stamps.accept(request, use))));
+        attempt
+            .call()
+            .receive(run.history.add(new Message(row.relation(), request.row().get(0), row.row())));
+      }
+      case RowRouter.Refused() ->
+          run.narration.note(() -> "the router refuses " + run.setup.showRequest(request));
+      case RowRouter.Unknown() ->
+          run.narration.note(() -> "the router gives up " + run.setup.showRequest(request));
+    }
   }
 
   /**
-   * Records the time of a read in one of the router's sessions, and returns the clients' requests
-   * that it serves.
+   * A client may rely on a refusal, so the router must not send a request whose attempts it has all
+   * refused.
    */
-  List<Fact> served(StampRecorder.Use use) {
-    Optional.ofNullable(reads.get(use.id())).ifPresent(read -> read.served(use));
-    return Optional.ofNullable(attempts.get(use.id()))
-        .map(sent -> sent.attempt().waiters())
-        .orElse(List.of());
+  private void checkSent(Fact request) {
+    History.RequestId id = run.history.id(request).orElseThrow();
+    require(
+        accepted.contains(id)
+            || attempts.stream()
+                .anyMatch(one -> run.history.id(one.call().request()).equals(Optional.of(id))),
+        "the router sends a request that it has refused",
+        request);
   }
 
-  /** Handles the replies since the last call, and sends what is due. */
+  /** Records the time of a read in one of the router's sessions. */
+  void served(StampRecorder.Use use) {
+    served.computeIfAbsent(use.id(), _ -> new ArrayList<>()).add(use);
+    network
+        .ownRequest(use.id())
+        .ifPresent(read ->
+            attempts.forEach(one -> one.merged().ifPresent(merged -> merged.served(read, use))));
+  }
+
+  /** Delivers the replies since the last call, and lets the router send what is due. */
   void react(boolean isDisturbed) {
-    if (!isDisturbed) {
-      freeBytes = Long.MAX_VALUE;
-    } else if (isShortOfSpace && random.nextInt(SPACE_CHANGES_ONE_IN) == 0) {
-      freeBytes = FREE_BYTES.get(random.nextInt(FREE_BYTES.size()));
+    if (!network.isConnected(isResting())) {
+      restart();
     }
-    if (!networks.equals(run.cluster.network().networks())) {
-      start();
+    if (network.hasLostServer()) {
+      router.linkBroke();
     }
-    courier.ifPresent(one -> one.rest(isResting()));
-    for (ShardedNetwork.Notice notice : run.cluster.network().takeNotices()) {
-      if (!isDisturbed || random.nextInt(LOST_ONE_IN) > 0) {
-        received(notice.shard(), notice.reply());
-      }
+    for (ShardedNetwork.Notice notice : network.receive(isDisturbed, transactions.size())) {
+      delivered = Optional.of(notice.reply());
+      router.deliver(notice.shard().index(), notice.reply());
     }
-    deadlines.keySet().stream()
-        .filter(request -> run.history.replyCount(request) > 0)
-        .toList()
-        .forEach(this::cancel);
-    attempts
-        .values()
-        .removeIf(
-            sent -> sent.attempt().waiters().isEmpty() && sent.attempt().finished().isEmpty());
-    if (duplicatedAt < transactions.size()) {
-      duplicatedAt = transactions.size();
-      List<Fact> late =
-          duplicates.values().stream()
-              .filter(attempt -> run.history.replyCount(attempt) > 0 && random.nextBoolean())
-              .toList();
-      late.forEach(attempt -> submit(attempt, anyServer(attempt)));
-      duplicates.values().removeIf(attempt -> late.contains(attempt) && random.nextBoolean());
-    }
-    scheduler.advance();
-    courier.ifPresent(Courier::advance);
-  }
-
-  private void received(Shard shard, Message reply) {
-    if (!RouterProtocol.isReply(reply.relation()) || reply.relation().equals(NOT_YET)) {
-      answered(
-          shard,
-          new History.RequestId(reply.location(), reply.row().get(0)),
-          new Fact(reply.relation(), reply.row()));
-      return;
-    }
-    switch (RouterProtocol.read(contract, reply.relation(), reply.row())) {
-      case Notification notification -> scheduler.received(shard.index(), notification);
-      case ToRouter other -> courier.orElseThrow().received(shard.index(), other);
+    delivered = Optional.empty();
+    boolean wasIdle = attempts.isEmpty() && router.unanswered() == 0;
+    router.advance(run.execution.nowMillis() - startMillis);
+    if (router.unanswered() > window * run.execution.network().shards().size()) {
+      throw Violation.ofSafety(
+          "router", "the router admits more requests than its window allows", List.of());
+    } else if (wasIdle && router.reserved() > 0) {
+      throw Violation.ofSafety(
+          "router", "the router keeps a reservation after its requests have ended", List.of());
     }
   }
 
-  private void answered(Shard shard, History.RequestId id, Fact reply) {
-    MergedRead read = reads.get(id);
-    Sent sent = attempts.get(id);
-    if (read != null) {
-      read.add(shard, reply)
-          .ifPresent(merged -> {
-            reads.remove(id);
-            answer(read.request, merged);
-          });
-    } else if (sent != null && !reply.relation().equals(NOT_YET)) {
-      sent.attempt().waiters().forEach(request -> answer(request, reply));
-    } else if (sent != null && sent.request().row().get(2).equals(reply.row().get(1))) {
-      attempts.remove(id);
-      sent.attempt().mustWait();
-      if (!contract.isRead(sent.request().relation())) {
-        duplicates.put(id.client(), sent.request());
-      }
+  private void require(boolean condition, String reason, Fact request) {
+    if (!condition) {
+      throw Violation.ofSafety("router", reason, List.of(run.setup.showRequest(request)));
     }
-  }
-
-  private void answer(Fact request, Fact reply) {
-    run.history.add(
-        new Message(
-            reply.relation(), request.row().get(0), with(reply, 0, request.row().get(1)).row()));
   }
 
   private boolean isResting() {
@@ -307,46 +243,33 @@ final class SimulatedRouter {
    */
   List<String> outstanding(long time) {
     List<String> open = new ArrayList<>(isResting() ? List.of() : transactions.outstanding(time));
-    deadlines.keySet().stream()
+    NodeClocks clocks = run.execution.clocks();
+    waiters()
         .filter(request ->
-            LongStream.of(
-                    run.cluster.clocks().slowestMillis(), run.cluster.clocks().correctMillis())
+            LongStream.of(clocks.slowestMillis(), clocks.correctMillis())
                 .noneMatch(now -> transactions.mustWait(ServerTest.withoutLow(request), now)))
-        .map(run.history::showRequest)
+        .map(run.setup::showRequest)
         .forEach(open::add);
     return open;
   }
 
-  /** Whether any request can wait. */
-  boolean hasWaits() {
-    return program.requests().stream().map(Request::relation).anyMatch(contract::canWait);
+  private Stream<Fact> waiters() {
+    return attempts.stream().filter(Attempt::waits).map(one -> one.call().request());
   }
 
+  /** Whether any request can wait. */
+  boolean hasWaits() {
+    return run.setup.program.requests().stream().map(Request::relation).anyMatch(contract::canWait);
+  }
+
+  /** Whether a request waits, and the router has no attempt in flight. */
   boolean isParked(Fact request) {
-    return scheduler.isParked(request);
+    return router.unanswered() == 0 && waiters().anyMatch(request::equals);
   }
 
   /** Ends all waits, and lets no later request wait. */
   void endWaits() {
     allowsWaits = false;
-    deadlines.keySet().forEach(scheduler::expire);
-  }
-
-  private Fact inOwnSession(Fact request) {
-    return with(request, 0, new ClientValue(ShardedNetwork.ROUTER, ++lastNumber));
-  }
-
-  private static History.RequestId id(Fact request) {
-    return new History.RequestId(request.row().get(0), request.row().get(1));
-  }
-
-  private static List<Value> columns(Fact request) {
-    return request.row().slice(1, request.row().arity()).values();
-  }
-
-  private static Fact with(Fact fact, int column, Value value) {
-    List<Value> values = new ArrayList<>(fact.row().values());
-    values.set(column, value);
-    return new Fact(fact.relation(), Row.of(values));
+    router.endWaits();
   }
 }

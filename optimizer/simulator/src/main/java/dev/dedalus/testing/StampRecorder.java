@@ -7,6 +7,7 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.contract.RouterProtocol;
+import dev.dedalus.simulation.History;
 import dev.dedalus.testing.service.ServiceModel;
 import dev.dedalus.testing.service.Stamp;
 import dev.dedalus.value.Fact;

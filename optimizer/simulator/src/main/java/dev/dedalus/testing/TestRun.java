@@ -1,288 +1,522 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.evaluate.Abandonment;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
-import dev.dedalus.placement.Placement;
+import dev.dedalus.linearizability.LinearizationSearch;
 import dev.dedalus.placement.Shard;
-import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.ScriptPhase;
+import dev.dedalus.semantics.ObservedRelations;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ScriptedTest;
-import dev.dedalus.simulation.network.ShardedNetwork;
+import dev.dedalus.simulation.Execution;
+import dev.dedalus.simulation.Fingerprint;
+import dev.dedalus.simulation.History;
+import dev.dedalus.simulation.NodeTimers;
+import dev.dedalus.simulation.SimulatedProcess;
+import dev.dedalus.simulation.TimerPeriods;
+import dev.dedalus.simulation.network.InFlight;
+import dev.dedalus.simulation.network.ManualScheduling;
 import dev.dedalus.simulation.network.SimulatedNetwork;
-import dev.dedalus.simulation.network.SimulationSettings;
-import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.syntax.ScriptEvent;
-import dev.dedalus.syntax.Term;
+import dev.dedalus.syntax.TestProperties;
+import dev.dedalus.testing.Action.NodeChange;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
-import dev.dedalus.value.Value;
-import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SplittableRandom;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
- * One run of a test. The seed determines the delivery of messages, the number of steps between two
- * statements, the order of statements with the same time, and the messages that a crash loses.
+ * The {@link Execution} of a test, which a scheduler drives action by action. The invariants are
+ * checked after each action. The run logs the actions as they took effect, so the log repeats the
+ * run exactly.
+ *
+ * <p>The steps with which a statement waits for quiet are not logged. They are part of the
+ * statement, because a run without them would not follow the script.
  */
 final class TestRun {
-  /** The limit on the steps of all nodes of one shard, between two splits. */
-  static final long STEPS_MAX = 100_000;
+  final TestSetup setup;
+  final Execution execution;
+  final StepRecorder steps;
+  final ActiveFaults faults;
+  final History history;
+  final GeneratedClients clients;
+  final ScriptProgress script;
+  final PropertyMonitor monitor;
+  final RunCoverage coverage;
+  final Narration narration;
+  final int seed;
 
-  /** How often all timers fire once more before a network that keeps changing counts as quiet. */
-  static final int ROUNDS_MAX = 20;
+  private final Optional<ServiceMonitor> service;
+  private final FairScheduler fair;
+  private final List<Action> log;
+  private boolean logging = true;
+  private boolean finishing;
+  private boolean disturbed;
+  private int checkedVersion;
 
-  private static final int LONGEST_PAUSE_BITS = 8;
-
-  private final Placement placement;
-  private final CheckedProgram program;
-  private final ScriptClients clients;
-  private final ShardSchedule schedule;
-  private final SplittableRandom random;
-  private final ShardedNetwork network;
-  private final TestListener listener;
-  private final List<Fact> asked = new ArrayList<>();
-  private final Set<NodeValue> crashed = new LinkedHashSet<>();
-
-  /** The nodes that are down according to the script, in all shards or in one. */
-  private final Set<NodeValue> down = new HashSet<>();
-
-  private long stepsLeft;
-  private int splits;
-
-  /** This run has no simulated time, so the clocks advance by a millisecond with each step. */
-  private long elapsedMillis;
+  /**
+   * How a run ended.
+   *
+   * @param schedule repeats the run; for a violation of safety, it ends with the violation
+   */
+  record Outcome(Schedule schedule, Optional<Violation> violation, RunCoverage coverage) {}
 
   private TestRun(
-      StepFunctionCache functions,
-      ScriptClients clients,
-      ShardSchedule schedule,
-      long seed,
-      TestListener listener) {
-    this.placement = functions.placement();
-    this.program = placement.program();
-    this.clients = clients;
-    this.schedule = schedule;
-    this.random = new SplittableRandom(seed);
-    this.listener = listener;
-    SimulationSettings settings =
-        SimulationSettings.of(random.nextLong()).withClocks(new NodeClocks(() -> elapsedMillis));
-    this.network =
-        new ShardedNetwork(functions, schedule.initialCount(), settings, listener::inShard);
-    this.stepsLeft = STEPS_MAX * schedule.initialCount();
-  }
-
-  /** Runs a test. */
-  static RunOutcome run(
-      StepFunctionCache functions,
-      ScriptedTest test,
-      Observer observer,
-      ShardSchedule schedule,
-      long seed,
-      TestListener listener) {
-    TestRun run;
-    try {
-      run = new TestRun(functions, new ScriptClients(test), schedule, seed, listener);
-    } catch (StepException | FunctionException exceeded) {
-      return stopped(exceeded, 0);
+      TestSetup setup,
+      Schedule start,
+      RunCoverage coverage,
+      List<Action> log,
+      Narration narration) {
+    this.setup = setup;
+    this.seed = start.seed();
+    this.coverage = coverage;
+    this.log = log;
+    this.narration = narration;
+    this.steps = new StepRecorder(setup, coverage, narration);
+    this.execution =
+        new Execution(setup.compiled, start.shards(), seed, TimerPeriods.DECLARED, steps);
+    this.faults = new ActiveFaults(setup, execution, steps, coverage, narration);
+    this.history = execution.history();
+    if (setup.comparesRejections()) {
+      history.recordReusedIds();
     }
-    try {
-      run.execute(ScriptPhase.of(test.script()));
-      return new RunOutcome.Quiet(
-          observer.observe(run.network, run.asked, run.crashed, run.down), run.splits);
-    } catch (StepException | FunctionException exceeded) {
-      return stopped(exceeded, run.splits);
-    } catch (NeverQuietException e) {
-      return new RunOutcome.Stopped(
-          "not quiet after " + STEPS_MAX + " steps: the nodes keep sending messages", run.splits);
-    }
-  }
-
-  private static RunOutcome stopped(RuntimeException exceeded, int splits) {
-    return new RunOutcome.Stopped("a node failed: " + exceeded.getMessage(), splits);
-  }
-
-  /** Returns the columns of a request in a script. */
-  static List<Value> columns(ScriptEvent.Ask ask) {
-    return ask.columns().stream().map(column -> ((Term.Constant) column).value()).toList();
-  }
-
-  private void execute(List<ScriptPhase> phases) {
-    for (int index = 0; index < phases.size(); index++) {
-      ScriptPhase phase = phases.get(index);
-      if (phase.afterQuiet()) {
-        untilQuiet();
-        splitIfDue(index, phase.events());
-      }
-      List<ScriptEvent> events = new ArrayList<>(phase.events());
-      Collections.shuffle(events, random);
-      for (ScriptEvent event : events) {
-        pause();
-        listener.happens(event, onlyShard(event));
-        execute(event);
-      }
-    }
-    untilQuiet();
-    splitIfDue(phases.size(), List.of());
+    this.clients = new GeneratedClients(setup, history, narration);
+    this.script = new ScriptProgress(setup, history, faults, clients, narration);
+    this.monitor = new PropertyMonitor(setup, execution, steps, faults);
+    this.service = setup.service.map(checker -> new ServiceMonitor(checker, this));
+    this.fair = new FairScheduler(this);
   }
 
   /**
-   * A split loses the requests in flight, and a script does not retry them. A program may also need
-   * every node and link to recover from a restart. A split that is due therefore waits for the next
-   * quiet point without an unanswered request or a fault.
+   * Runs a test.
+   *
+   * @param start the actions with which the run begins
+   * @param rest continues the run, and usually ends with {@link #finish}
    */
-  private void splitIfDue(int phase, List<ScriptEvent> next) {
-    List<Integer> points = schedule.splitPoints();
-    while (splits < points.size() && points.get(splits) <= phase && canSplit()) {
-      int count = network.shards().size() * schedule.splitFactor();
-      listener.splits(count, next);
-      splits++;
-      stepsLeft = STEPS_MAX * count;
-      network.split(count);
-      untilQuiet();
+  static Outcome run(TestSetup setup, Schedule start, Narration narration, Consumer<TestRun> rest) {
+    RunCoverage coverage = new RunCoverage();
+    List<Action> log = new ArrayList<>();
+    Optional<Violation> violation = Optional.empty();
+    try {
+      TestRun run = new TestRun(setup, start, coverage, log, narration);
+      coverage.states.add(run.execution.rowsHash());
+      run.observe();
+      start.actions().forEach(run::apply);
+      rest.accept(run);
+      coverage.answeredRequests =
+          run.history.operations().stream().filter(one -> one.reply().isPresent()).count();
+    } catch (Violation found) {
+      violation = Optional.of(found);
+    } catch (StepException | FunctionException exceeded) {
+      violation =
+          Optional.of(
+              Violation.ofSafety("step", "a node failed: " + exceeded.getMessage(), List.of()));
+    }
+    return new Outcome(start.with(log), violation, coverage);
+  }
+
+  /** Applies an action, unless it does not apply in the current state. */
+  void apply(Action action) {
+    int logged = log.size();
+    steps.setPosition(logging && !finishing ? logged + 1 : 0);
+    if (logging) {
+      log.add(action);
+    }
+    if (execute(action)) {
+      disturbed |= action.isFault();
+      observe();
+    } else if (logging) {
+      log.remove(logged);
     }
   }
 
-  private boolean canSplit() {
-    return down.isEmpty()
-        && network.networks().stream().allMatch(SimulatedNetwork::isHealthy)
-        && asked.stream().allMatch(this::isAnswered);
+  private void observe() {
+    history.collectReplies();
+    service.ifPresent(ServiceMonitor::update);
+    service.flatMap(one -> one.router).ifPresent(router -> router.react(disturbed && !finishing));
+    monitor.update();
   }
 
-  private boolean isAnswered(Fact request) {
-    boolean expectsReply =
-        program.requests().stream()
-            .anyMatch(one -> one.relation().equals(request.relation()) && !one.replies().isEmpty());
-    return !expectsReply
-        || network.replies().stream()
-            .filter(reply -> reply.location().equals(request.row().get(0)))
-            .anyMatch(reply ->
-                id(reply.relation(), reply.row()).equals(id(request.relation(), request.row())));
+  private void logAs(Action resolved) {
+    if (logging) {
+      log.set(log.size() - 1, resolved);
+    }
   }
 
-  private Value id(String relation, Row row) {
-    return row.get(ShardedNetwork.idColumn(program.global(relation)).orElseThrow());
+  private boolean execute(Action action) {
+    return switch (action) {
+      case Action.Step step -> isRunning(step.process()) && step(step);
+      case Action.GateEvent event -> isRunning(event.process()) && gateEvent(event);
+      case Action.Drop drop -> drop.process() < execution.processes().size() && drop(drop);
+      case Action.Repeat repeat ->
+          repeat.process() < execution.processes().size() && repeat(repeat);
+      case Action.Elapse(long millis) -> elapse(millis);
+      case Action.NodeEvent event -> change(event);
+      case Action.Partition cut ->
+          faults.partition(nodes(cut.from()), nodes(cut.to()), cut.twoWay());
+      case Action.PartialStart start -> faults.startPartially(start, log.size() == 1);
+      case Action.Heal _ -> faults.heal();
+      case Action.Split _ -> faults.split();
+      case Action.SetClock(int node, long millis) ->
+          node < setup.nodes.size() && faults.setClock(setup.nodes.get(node), millis);
+      case Action.SetBudget budget -> faults.setBudget(budget);
+      case Action.Statement statement -> statement(statement);
+      case Action.Send send -> send(send);
+      case Action.Retry(int client, int target) ->
+          client < clients.count() && clients.retry(client, target);
+    };
   }
 
-  /** Runs no, some or many steps between two statements. */
-  private void pause() {
-    int longest = 1 << random.nextInt(LONGEST_PAUSE_BITS);
-    var _ = network.run((long) random.nextInt(longest) * network.shards().size(), this::count);
+  boolean isRunning(int process) {
+    return process < execution.processes().size()
+        && faults.isRunning(execution.processes().get(process).node);
+  }
+
+  /** Whether a process runs, and its gate lets it take messages and timers. */
+  boolean canStep(int process) {
+    return isRunning(process) && execution.processes().get(process).scheduling().isOpen();
+  }
+
+  private List<NodeValue> nodes(List<Integer> indexes) {
+    return indexes.stream()
+        .filter(index -> index < setup.nodes.size())
+        .map(setup.nodes::get)
+        .toList();
+  }
+
+  private boolean step(Action.Step step) {
+    if (!canStep(step.process())) {
+      return false;
+    }
+    SimulatedProcess process = execution.processes().get(step.process());
+    List<InFlight> waiting = process.scheduling().waiting();
+    List<NodeTimers.Timer> armed = process.timers.armed();
+    int[] messages = Pick.found(step.messages(), pick -> pick.findMessage(waiting));
+    int[] timers =
+        setup.isTimed() ? due(armed) : Pick.found(step.timers(), pick -> findTimer(pick, armed));
+    if (messages.length + timers.length == 0) {
+      return false;
+    }
+    List<InFlight> taken = new ArrayList<>();
+    List<Pick> messagePicks = new ArrayList<>();
+    for (int index : messages) {
+      taken.add(waiting.get(index));
+      messagePicks.add(Pick.ofMessage(waiting, index));
+    }
+    List<NodeTimers.Timer> firing = new ArrayList<>();
+    List<Pick> timerPicks = new ArrayList<>();
+    for (int index : timers) {
+      firing.add(armed.get(index));
+      countIfEarly(armed.get(index));
+      timerPicks.add(Pick.ofTimer(armed, index));
+    }
+    logAs(
+        new Action.Step(
+            step.process(),
+            messagePicks,
+            setup.isTimed() ? List.of() : timerPicks,
+            step.forgetting()));
+    guarded(process, () -> execution.step(process, taken, firing, step.forgetting()));
+    return true;
   }
 
   /**
-   * Runs until no message is in flight, and all timers can fire once more without changing any
-   * retained row and without causing a reply. Shards are independent, so they take turns.
+   * Runs a step. If it fails on a server, undoes it and restarts the node in that shard, as the
+   * runtime does.
    */
-  private void untilQuiet() {
-    network.networks().forEach(this::untilQuiet);
+  private void guarded(SimulatedProcess process, Runnable step) {
+    try {
+      step.run();
+    } catch (StepException | FunctionException failure) {
+      // The servers of a service skip the request that fails, which the model then confirms.
+      if (service.isEmpty()) {
+        throw failure;
+      }
+      steps.stepFailed();
+      SimulatedNetwork shard = execution.network().network(process.shard);
+      shard.failStep(process.physical, process.scheduling().state().facts());
+      shard.start(process.node);
+    }
+    if (steps.hasFailedStep() || steps.hasAbandoned(Abandonment.Cause.ERROR)) {
+      // They skip a command that cannot finish only when its leaders are up.
+      faults.releaseStayingDown();
+    }
   }
 
-  private void untilQuiet(SimulatedNetwork shard) {
-    drain(shard);
-    for (int round = 0; round < ROUNDS_MAX; round++) {
-      List<SortedMap<String, NavigableSet<Row>>> before = carried(shard);
-      int replies = shard.replies().size();
-      shard.armAll();
-      drain(shard);
-      if (replies == shard.replies().size() && before.equals(carried(shard))) {
-        return;
+  private int findTimer(Pick pick, List<NodeTimers.Timer> armed) {
+    int index = pick.findTimer(armed);
+    boolean isEarly = index >= 0 && armed.get(index).dueMillis() > execution.nowMillis();
+    return isEarly && !setup.mayFireEarly(armed.get(index)) ? -1 : index;
+  }
+
+  /** Returns the indexes of the timers whose deadline has passed. */
+  int[] due(List<NodeTimers.Timer> armed) {
+    return IntStream.range(0, armed.size())
+        .filter(index -> armed.get(index).dueMillis() <= execution.nowMillis())
+        .toArray();
+  }
+
+  private void countIfEarly(NodeTimers.Timer timer) {
+    if (logging && !finishing && timer.dueMillis() > execution.nowMillis()) {
+      coverage.count(FaultKind.EARLY_TIMER);
+    }
+  }
+
+  private boolean gateEvent(Action.GateEvent event) {
+    SimulatedProcess process = execution.processes().get(event.process());
+    int events = process.scheduling().gateEvents();
+    if (events > 0) {
+      execution.takeGateEvent(process, event.index() % events);
+    }
+    return events > 0;
+  }
+
+  /** Whether a message crosses the network between two nodes, where it can be lost. */
+  static boolean canLose(SimulatedProcess receiver, InFlight message) {
+    return message.sender() != null && !receiver.node.equals(message.sender());
+  }
+
+  private boolean drop(Action.Drop drop) {
+    SimulatedProcess process = execution.processes().get(drop.process());
+    List<InFlight> waiting = process.scheduling().waiting();
+    int index = drop.message().findMessage(waiting);
+    if (index < 0 || !canLose(process, waiting.get(index))) {
+      return false;
+    }
+    logAs(new Action.Drop(drop.process(), Pick.ofMessage(waiting, index)));
+    coverage.count(FaultKind.LOST_MESSAGE);
+    process.scheduling().drop(waiting.get(index));
+    return true;
+  }
+
+  /** Whether the program allows the network to duplicate a message. */
+  boolean canRepeat(InFlight message) {
+    return setup.program.repeating().contains(message.message().relation());
+  }
+
+  private boolean repeat(Action.Repeat repeat) {
+    SimulatedProcess process = execution.processes().get(repeat.process());
+    List<InFlight> waiting = process.scheduling().waiting();
+    int index = repeat.message().findMessage(waiting);
+    if (index < 0 || !canRepeat(waiting.get(index))) {
+      return false;
+    }
+    InFlight message = waiting.get(index);
+    logAs(new Action.Repeat(repeat.process(), Pick.ofMessage(waiting, index)));
+    coverage.count(FaultKind.REPEATED_MESSAGE);
+    narration.note(() -> "a message on " + message.message().relation() + " is duplicated");
+    process.scheduling().repeat(message);
+    return true;
+  }
+
+  private boolean elapse(long millis) {
+    execution.elapse(millis);
+    if (setup.isTimed() || setup.hasTimedService()) {
+      narration.time(execution.clocks().elapsedMillis());
+    }
+    return millis > 0;
+  }
+
+  /** Whether a node can change in this way now. A node stays down only after the script's end. */
+  boolean allows(Action.NodeEvent event) {
+    return event.node() < setup.nodes.size()
+        && (event.change() != NodeChange.STAY_DOWN || (script.next().isEmpty() && checksProgress()))
+        && faults.allows(event.change(), setup.nodes.get(event.node()));
+  }
+
+  private boolean change(Action.NodeEvent event) {
+    boolean allowed = allows(event);
+    if (allowed) {
+      NodeValue node = setup.nodes.get(event.node());
+      faults.apply(event.change(), node);
+      for (SimulatedProcess process : execution.processes()) {
+        if (event.change() == NodeChange.STOP
+            && process.node.equals(node)
+            && setup.placement.announcesStop(process.physical)
+            && process.scheduling().isOpen()) {
+          guarded(
+              process,
+              () ->
+                  process
+                      .scheduling()
+                      .deliver(
+                          List.of(), List.of(Relation.stopping()), ManualScheduling.FORGET_ALL));
+        }
       }
     }
+    return allowed;
   }
 
-  private void drain(SimulatedNetwork shard) {
-    var _ = shard.run(stepsLeft + 1, this::count);
+  private boolean send(Action.Send send) {
+    boolean started = send.client() < clients.count();
+    if (started) {
+      clients.send(send.client(), send.template(), send.target());
+    }
+    return started;
   }
 
-  private void count() {
-    elapsedMillis++;
-    if (--stepsLeft < 0) {
-      throw new NeverQuietException();
+  private boolean statement(Action.Statement statement) {
+    if (script.next().isEmpty()) {
+      return false;
+    }
+    int index = statement.index() % script.next().size();
+    ScriptEvent.Action action = script.next().get(index).action();
+    boolean wasLogging = logging;
+    logging = false;
+    if (script.waitsForQuiet()) {
+      // A scripted fault relies on the state that the system reaches when nothing else fails.
+      awaitQuiet(!(action instanceof ScriptEvent.Ask));
+    }
+    script.execute(index, statement.target());
+    if (action instanceof ScriptEvent.Wait wait) {
+      wait.millis().ifPresent(service.isPresent() ? execution.clocks()::skip : fair::runFor);
+    }
+    logging = wasLogging;
+    return true;
+  }
+
+  /** Waits for quiet. If injected faults may have cost a reply, ends them and retries. */
+  private void awaitQuiet(boolean stopsFaults) {
+    if (stopsFaults) {
+      stopFaults();
+    }
+    fair.untilQuiet();
+    if (script.awaitsReply() && (disturbed || service.isPresent())) {
+      stopFaults();
+      fair.awaitScriptReplies(true);
+    } else if (script.awaitsReply() && setup.isTimed()) {
+      fair.awaitScriptReplies(false);
+    }
+    if (script.awaitsReply() && service.isPresent()) {
+      throw Violation.afterFaults("replies", FairScheduler.UNANSWERED, script.open());
+    }
+    script.giveUp();
+  }
+
+  void stopFaults() {
+    faults.recoveries().forEach(this::apply);
+  }
+
+  private boolean checksProgress() {
+    return setup.test.clients().isPresent()
+        || setup.test.properties().stated().stream()
+            .anyMatch(property -> property.kind() != TestProperties.Kind.NEVER);
+  }
+
+  /**
+   * Executes the rest of the script, ends the injected faults, and makes the remaining checks.
+   *
+   * @param progressStepsMax the number of steps after which a run without progress fails
+   */
+  void finish(long progressStepsMax) {
+    checkHistory();
+    finishing = true;
+    while (!script.next().isEmpty()) {
+      apply(new Action.Statement(0, 0));
+    }
+    int decided = log.size();
+    try {
+      settle(progressStepsMax);
+    } catch (Violation found) {
+      if (!found.isSafety() || !logging) {
+        log.subList(decided, log.size()).clear();
+      }
+      throw found;
     }
   }
 
-  private List<SortedMap<String, NavigableSet<Row>>> carried(SimulatedNetwork shard) {
-    return placement.nodes().stream().map(node -> shard.state(node).carried()).toList();
-  }
-
-  private Optional<Shard> onlyShard(ScriptEvent event) {
-    Optional<Value> key =
-        switch (event.action()) {
-          case ScriptEvent.Ask ask -> ShardedNetwork.key(program, ask.request(), columns(ask));
-          case ScriptEvent.Crash _, ScriptEvent.Start _ ->
-              schedule.crashes() instanceof ShardSchedule.ShardOfKey(Value victim)
-                  ? Optional.of(victim)
-                  : Optional.empty();
-          case ScriptEvent.Lose _, ScriptEvent.Heal _, ScriptEvent.Wait _, ScriptEvent.Clients _ ->
-              Optional.empty();
-        };
-    int count = network.shards().size();
-    return key.filter(any -> count > 1).map(value -> Shard.ofKey(value, count));
-  }
-
-  private void execute(ScriptEvent event) {
-    switch (event.action()) {
-      case ScriptEvent.Ask ask -> ask(ask);
-      case ScriptEvent.Crash(ScriptEvent.Members members) ->
-          program.nodes(members).forEach(this::crash);
-      case ScriptEvent.Start(ScriptEvent.Members members) ->
-          program.nodes(members).forEach(this::start);
-      case ScriptEvent.Lose(ScriptEvent.Members from, ScriptEvent.Members to) ->
-          network.networks().forEach(shard -> forEachLink(from, to, shard::lose));
-      case ScriptEvent.Heal(ScriptEvent.Members from, ScriptEvent.Members to) ->
-          network.networks().forEach(shard -> forEachLink(from, to, shard::heal));
-      case ScriptEvent.Wait _ -> {}
-      case ScriptEvent.Clients _ -> throw new IllegalArgumentException("generated clients");
+  private void settle(long progressStepsMax) {
+    stopFaults();
+    if (disturbed) {
+      narration.note(() -> "the injected faults have stopped");
+    }
+    // No action can repeat the end of the waits.
+    logging &= !setup.needsRouter;
+    Optional<Violation> stalled =
+        service
+            .flatMap(one -> one.router)
+            .flatMap(router -> fair.awaitRouter(router, progressStepsMax))
+            .or(() -> fair.awaitProgress(progressStepsMax));
+    checkHistory();
+    if (stalled.isPresent()) {
+      throw stalled.get();
+    }
+    if (setup.checksFinalState()) {
+      // These steps retry the script's requests, which no action can repeat.
+      logging = false;
+      faults.releaseStayingDown();
+      awaitQuiet(true);
+      fair.untilStable();
+      checkHistory();
+      checkFinalState();
+    } else if (service.isPresent()) {
+      logging = false;
+      awaitQuiet(true);
+      checkHistory();
     }
   }
 
-  private void crash(NodeValue node) {
-    if (down.add(node)) {
-      crashed.add(node);
-      network.shards().stream()
-          .filter(schedule.crashes()::includes)
-          .forEach(shard -> network.network(shard).crash(node));
+  /** Checks that the requests and replies so far are linearizable, if the test has a model. */
+  void checkHistory() {
+    int version = history.version() + service.map(ServiceMonitor::version).orElse(0);
+    if (checkedVersion == version) {
+      return;
+    }
+    checkedVersion = version;
+    coverage.historyUndecided |= !service.map(ServiceMonitor::checkHistory).orElse(true);
+    if (setup.model.isEmpty()) {
+      return;
+    }
+    setup.model.get().cover(history.operations(), coverage);
+    LinearizationSearch.Verdict verdict = setup.model.get().check(history.operations());
+    coverage.historyUndecided |= verdict == LinearizationSearch.Verdict.UNDECIDED;
+    if (verdict == LinearizationSearch.Verdict.NOT_LINEARIZABLE) {
+      throw Violation.ofSafety(
+          "linearizable",
+          "the history is not linearizable",
+          history.operations().stream().map(setup::show).toList());
     }
   }
 
-  private void start(NodeValue node) {
-    down.remove(node);
-    network.networks().stream()
-        .filter(shard -> shard.isDown(node))
-        .forEach(shard -> shard.start(node));
-  }
-
-  private void forEachLink(
-      ScriptEvent.Members from, ScriptEvent.Members to, BiConsumer<NodeValue, NodeValue> action) {
-    for (NodeValue sender : program.nodes(from)) {
-      program.nodes(to).forEach(receiver -> action.accept(sender, receiver));
+  /** Checks the {@code pre} and {@code post} rules. */
+  void checkFinalState() {
+    List<Fact> facts = new ArrayList<>(history.requests());
+    List<Fact> course = new ArrayList<>(history.moments(Shard.WHOLE));
+    course.addAll(monitor.everRows());
+    faults.down().forEach(node -> course.add(new Fact(ObservedRelations.DOWN, Row.of(node))));
+    course.stream().filter(fact -> setup.observer.isInput(fact.relation())).forEach(facts::add);
+    Observer.Observation observed =
+        setup.observer.observe(execution.network(), facts, faults.crashed(), faults.down());
+    coverage.preHeld = !observed.held().isEmpty();
+    if (!observed.lacking().isEmpty()) {
+      List<Row> rows = observed.lacking().stream().limit(TestRunner.ROWS_MAX).toList();
+      throw Violation.afterFaults(
+              "pre",
+              TestRunner.reason(setup.test, observed.lacking().size() - rows.size()),
+              rows.stream().map(this::showLacking).toList())
+          .derivedFrom(observed.told(), rows.stream().map(row -> new Fact("pre", row)).toList());
     }
   }
 
-  private void ask(ScriptEvent.Ask ask) {
-    ClientValue client = clients.session(ask.client());
-    List<Value> columns = columns(ask);
-    List<Value> row = new ArrayList<>(List.of(client));
-    row.addAll(columns);
-    asked.add(new Fact(ask.request(), Row.of(row)));
-    if (ask.to().isPresent()) {
-      network.submit(client, ask.request(), columns, program.nodes(ask.to().get()).getFirst());
-    } else {
-      network.submit(client, ask.request(), columns);
-    }
+  private String showLacking(Row row) {
+    return ScriptedTest.checksOnlyReplies(setup.test.observer())
+        ? ScriptedTest.unanswered(row, setup.clients::show)
+        : "pre" + setup.clients.show(row);
   }
 
-  private static final class NeverQuietException extends RuntimeException {
-    private static final long serialVersionUID = 1;
+  /** Returns a hash of everything that determines the future of the run and its verdict. */
+  long fingerprint() {
+    long hash = Fingerprint.mix(faults.fingerprint(), script.fingerprint() + (disturbed ? 1 : 0));
+    hash =
+        Fingerprint.mix(
+            hash, Fingerprint.mix(history.fingerprint(setup.readsOrder()), monitor.fingerprint()));
+    for (SimulatedProcess process : execution.processes()) {
+      hash = Fingerprint.mix(hash, process.fingerprint(setup.isTimed(), execution.nowMillis()));
+    }
+    return hash;
   }
 }

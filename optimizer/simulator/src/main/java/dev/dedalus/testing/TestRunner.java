@@ -7,15 +7,13 @@ import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.ObservedRelations;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
-import dev.dedalus.semantics.ScriptPhase;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.simulation.network.ShardedNetwork;
-import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.testing.service.ServerTest;
 import dev.dedalus.trace.RecordedRun;
-import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,10 +43,8 @@ public final class TestRunner {
   /** The reason why a test fails that has shown nothing. */
   static final String VACUOUS = "`pre` had no row in any run";
 
-  private final StepFunctionCache functions;
+  private final TestSetup setup;
   private final ScriptedTest test;
-  private final Observer observer;
-  private final ScriptClients clients;
   private final boolean sharded;
   private final List<Value> keys;
   private final Map<ShardSchedule, Boolean> controlResults = new HashMap<>();
@@ -56,20 +52,18 @@ public final class TestRunner {
   private boolean held;
 
   private TestRunner(Placement given, ScriptedTest test) {
-    Placement placement = TestSetup.simulated(given);
-    this.functions = new StepFunctionCache(placement);
+    this.setup = new TestSetup(given, test);
     this.test = test;
-    this.observer = new Observer(placement, test);
-    this.clients = new ScriptClients(test);
-    this.sharded = ShardedNetwork.isShardable(placement);
-    this.keys = keys(placement.program(), test);
+    this.sharded = ShardedNetwork.isShardable(setup.placement);
+    this.keys = keys(setup.program, test);
   }
 
   private static List<Value> keys(CheckedProgram program, ScriptedTest test) {
     Set<Value> keys = new LinkedHashSet<>();
     for (ScriptEvent event : test.script()) {
       if (event.action() instanceof ScriptEvent.Ask ask) {
-        ShardedNetwork.key(program, ask.request(), TestRun.columns(ask)).ifPresent(keys::add);
+        ShardedNetwork.key(program, ask.request(), ScriptProgress.columns(ask))
+            .ifPresent(keys::add);
       }
     }
     return List.copyOf(keys);
@@ -162,39 +156,39 @@ public final class TestRunner {
       return Explorer.recordSeed(placement, test, seed);
     }
     TestRunner runner = new TestRunner(placement, test);
-    Trace trace = runner.newTrace();
-    RunOutcome outcome = runner.run(runner.trial(seed).schedule(), seed, trace);
-    return trace.finish(test, outcome, ROWS_MAX);
+    return runner.record(runner.trial(seed).schedule(), seed);
   }
 
-  /** The run that counts for a seed, and whether it omits the faults of the seed's schedule. */
-  private record Trial(ShardSchedule schedule, RunOutcome outcome, boolean simplified) {}
-
-  private Trial trial(long seed) {
-    ShardSchedule schedule =
-        sharded
-            ? ShardSchedule.of(seed, ScriptPhase.of(test.script()), keys)
-            : ShardSchedule.UNSHARDED;
-    RunOutcome outcome = run(schedule, seed, TestListener.NONE);
-    boolean simplified = !outcome.passes() && failsForUnscriptedFaults(schedule);
-    if (simplified) {
-      schedule = schedule.withScriptedFaultsOnly();
-      outcome = run(schedule, seed, TestListener.NONE);
+  /** One run, with a description of each of its splits. */
+  private record Trial(ShardSchedule schedule, TestRun.Outcome outcome, List<String> splits) {
+    boolean passes() {
+      return outcome.violation().isEmpty();
     }
-    return new Trial(schedule, outcome, simplified);
+
+    int finalCount() {
+      return schedule.initialCount() << splits.size();
+    }
+  }
+
+  private ShardSchedule schedule(long seed) {
+    return sharded ? ShardSchedule.of(seed, setup.phases, keys) : ShardSchedule.UNSHARDED;
+  }
+
+  /** Returns the run that counts for a seed, which may omit the faults of the seed's schedule. */
+  private Trial trial(long seed) {
+    Trial trial = run(schedule(seed), seed);
+    return !trial.passes() && failsForUnscriptedFaults(trial.schedule())
+        ? run(trial.schedule().withScriptedFaultsOnly(), seed)
+        : trial;
   }
 
   private Optional<TestResult.Failure> failure(long seed) {
     Trial trial = trial(seed);
-    ShardSchedule schedule = trial.schedule();
-    RunOutcome outcome = trial.outcome();
-    coverage = coverage.plus(finalCount(schedule, outcome), outcome.splits(), trial.simplified());
-    held |= outcome instanceof RunOutcome.Quiet quiet && !quiet.observation().held().isEmpty();
-    return outcome.passes() ? Optional.empty() : Optional.of(describe(schedule, seed, outcome));
-  }
-
-  private static int finalCount(ShardSchedule schedule, RunOutcome outcome) {
-    return schedule.initialCount() << outcome.splits();
+    coverage =
+        coverage.plus(
+            trial.finalCount(), trial.splits().size(), !trial.schedule().equals(schedule(seed)));
+    held |= trial.outcome().coverage().preHeld;
+    return trial.outcome().violation().map(violation -> describe(trial, seed, violation));
   }
 
   /** A test that also fails without any unscripted fault is never excused. */
@@ -207,51 +201,34 @@ public final class TestRunner {
     return controlResults.computeIfAbsent(
         control,
         schedule ->
-            LongStream.rangeClosed(1, CONTROL_RUNS)
-                .allMatch(seed -> run(schedule, seed, TestListener.NONE).passes()));
+            LongStream.rangeClosed(1, CONTROL_RUNS).allMatch(seed -> run(schedule, seed).passes()));
   }
 
-  /** Repeats the failed run to record a trace. */
-  private TestResult.Failure describe(ShardSchedule schedule, long seed, RunOutcome outcome) {
-    Trace trace = newTrace();
-    RecordedRun recorded = trace.finish(test, run(schedule, seed, trace), ROWS_MAX);
+  private TestResult.Failure describe(Trial trial, long seed, Violation violation) {
+    RecordedRun recorded = record(trial.schedule(), seed);
     Optional<TestResult.ShardedFailure> shards =
-        finalCount(schedule, outcome) == 1
+        trial.finalCount() == 1
             ? Optional.empty()
             : Optional.of(
-                new TestResult.ShardedFailure(
-                    trace.summary(schedule), passes(ShardSchedule.UNSHARDED)));
-    return switch (outcome) {
-      case RunOutcome.Stopped stopped ->
-          new TestResult.Failure(
-              Optional.of(seed),
-              stopped.reason(),
-              List.of(),
-              recorded.excerpt(),
-              shards,
-              Optional.of(recorded));
-      case RunOutcome.Quiet quiet -> {
-        List<Row> lacking = quiet.observation().lacking();
-        List<String> rows = lacking.stream().limit(ROWS_MAX).map(this::offence).toList();
-        yield new TestResult.Failure(
-            Optional.of(seed),
-            reason(test, lacking.size() - rows.size()),
-            rows,
-            recorded.excerpt(),
-            shards,
-            Optional.of(recorded));
-      }
-    };
+                new TestResult.ShardedFailure(summary(trial), passes(ShardSchedule.UNSHARDED)));
+    return new TestResult.Failure(
+        Optional.of(seed),
+        violation.reason(),
+        violation.details(),
+        recorded.excerpt(),
+        shards,
+        Optional.of(recorded));
   }
 
-  private String offence(Row row) {
-    return ScriptedTest.checksOnlyReplies(test.observer())
-        ? ScriptedTest.unanswered(row, clients::show)
-        : "pre" + clients.show(row);
-  }
-
-  private Trace newTrace() {
-    return new Trace(functions.placement(), clients, keys);
+  /** Summarizes the shards of a run, because an excerpt of its trace may omit the splits. */
+  private String summary(Trial trial) {
+    List<String> parts =
+        new ArrayList<>(List.of(trial.schedule().initialCount() + " at the start"));
+    parts.addAll(trial.splits());
+    if (trial.schedule().crashes() instanceof ShardSchedule.ShardOfKey(Value key)) {
+      parts.add("crashes only in the shard of key " + setup.clients.show(key));
+    }
+    return String.join(", ", parts);
   }
 
   /** Returns why the final state fails a test. */
@@ -264,8 +241,28 @@ public final class TestRunner {
         + (omittedRows > 0 ? ", " + omittedRows + " more than these" : "");
   }
 
-  private RunOutcome run(ShardSchedule schedule, long seed, TestListener listener) {
-    return TestRun.run(functions, test, observer, schedule, seed, listener);
+  private Trial run(ShardSchedule schedule, long seed) {
+    List<String> splits = new ArrayList<>();
+    TestRun.Outcome outcome =
+        TestRun.run(
+            setup,
+            start(schedule),
+            Narration.NONE,
+            run -> new ScriptScheduler(run, schedule, seed, splits::add).run());
+    return new Trial(schedule, outcome, splits);
+  }
+
+  /** Repeats a run for its trace, without the shards that own none of the script's keys. */
+  private RecordedRun record(ShardSchedule schedule, long seed) {
+    return SearchTotals.record(
+        setup,
+        start(schedule),
+        shard -> keys.isEmpty() || keys.stream().anyMatch(shard::owns),
+        run -> new ScriptScheduler(run, schedule, seed, _ -> {}).run());
+  }
+
+  private static Schedule start(ShardSchedule schedule) {
+    return new Schedule(schedule.initialCount(), 0, List.of());
   }
 
   /** Fails a vacuous test, whose {@code pre} had no row in any run. */

@@ -1,5 +1,6 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.courier.RowRouter;
 import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -7,13 +8,17 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.ObservedRelations;
+import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.ScriptPhase;
 import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.simulation.CompiledPlacement;
+import dev.dedalus.simulation.History;
+import dev.dedalus.simulation.NodeTimers;
+import dev.dedalus.simulation.ReplyValues;
 import dev.dedalus.simulation.network.ShardedNetwork;
-import dev.dedalus.simulation.network.StepFunctionCache;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.ScriptEvent;
@@ -21,14 +26,15 @@ import dev.dedalus.syntax.TestProperties;
 import dev.dedalus.testing.service.ServerTest;
 import dev.dedalus.testing.service.ServiceHistory;
 import dev.dedalus.testing.service.ServiceModel;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -42,7 +48,7 @@ final class TestSetup {
   final Placement placement;
   final CheckedProgram program;
   final ScriptedTest test;
-  final StepFunctionCache functions;
+  final CompiledPlacement compiled;
   final Observer observer;
   final ScriptClients clients;
   final Optional<ReferenceModel> model;
@@ -71,8 +77,6 @@ final class TestSetup {
   final boolean needsRouter;
 
   private final boolean hasTimedService;
-  private final Map<String, Map<String, Declaration.Timer>> timers = new HashMap<>();
-  private final Map<String, List<String>> periodicTimers = new HashMap<>();
 
   TestSetup(Placement given, ScriptedTest written) {
     this.placement = simulated(given);
@@ -86,7 +90,7 @@ final class TestSetup {
             .anyMatch(one ->
                 one.handling().kind() != Handling.Kind.REQUEST
                     || !one.handling().waits().isEmpty());
-    this.functions = new StepFunctionCache(placement);
+    this.compiled = new CompiledPlacement(placement);
     this.observer = new Observer(placement, test);
     this.clients = new ScriptClients(test);
     this.model = test.model().map(found -> new ReferenceModel(found, test, program));
@@ -97,10 +101,10 @@ final class TestSetup {
     rules().forEach(rule -> rule.literals().forEach(read -> readByRules.add(read.relation())));
     this.readByProperties = readByProperties();
     this.shardsMax = ShardedNetwork.isShardable(placement) ? separatingCount() : 1;
-    collectTimers();
+
     long[] periods =
-        timers.values().stream()
-            .flatMap(each -> each.values().stream())
+        compiled
+            .timers()
             // The keyed timers of lib/raft are long timeouts, which would outnumber its heartbeats.
             .filter(timer -> timer.after().isEmpty() || !timer.name().startsWith(RaftSchema.PREFIX))
             .mapToLong(Declaration.Timer::periodMillis)
@@ -117,6 +121,15 @@ final class TestSetup {
         ? Placement.asWritten(program)
         : new Placement(
             program, given.generated(), given.parts(), given.gates(), 1, given.roleComponents());
+  }
+
+  /** Returns the factory of real routers. */
+  RowRouter.Factory routers() {
+    return ServiceLoader.load(RowRouter.Factory.class, RowRouter.class.getClassLoader())
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "the fault search of this service needs the module node-image"));
   }
 
   boolean isTimed() {
@@ -170,24 +183,6 @@ final class TestSetup {
     return program.request(name);
   }
 
-  Map<String, Declaration.Timer> timers(PhysicalNode process) {
-    return timers.getOrDefault(process.component(), Map.of());
-  }
-
-  List<String> periodicTimers(PhysicalNode process) {
-    return periodicTimers.computeIfAbsent(
-        process.part(), part -> placement.unkeyedTimers(placement.part(part)));
-  }
-
-  private void collectTimers() {
-    for (Declaration.Component component :
-        program.source().declarations(Declaration.Component.class)) {
-      for (Declaration.Timer timer : component.statements(Declaration.Timer.class)) {
-        timers.computeIfAbsent(component.name(), _ -> new HashMap<>()).put(timer.name(), timer);
-      }
-    }
-  }
-
   private List<CheckedRule> rules() {
     return test.observer().component(ScriptedTest.NODE).rules();
   }
@@ -211,10 +206,11 @@ final class TestSetup {
     List<Value> keys = new ArrayList<>();
     for (ScriptEvent event : test.script()) {
       if (event.action() instanceof ScriptEvent.Ask ask) {
-        ShardedNetwork.key(program, ask.request(), TestRun.columns(ask)).ifPresent(keys::add);
+        ShardedNetwork.key(program, ask.request(), ScriptProgress.columns(ask))
+            .ifPresent(keys::add);
       } else if (event.action() instanceof ScriptEvent.Clients generated) {
         for (ScriptEvent.Template template : generated.templates()) {
-          GeneratedClients.columns(program, template, 0, 1, Map.of())
+          GeneratedClients.columns(program, template, 0, 1, new ReplyValues(program))
               .flatMap(columns -> ShardedNetwork.key(program, template.request(), columns))
               .ifPresent(keys::add);
         }
@@ -224,5 +220,28 @@ final class TestSetup {
         .filter(count -> keys.stream().map(key -> Shard.ofKey(key, count)).distinct().count() > 1)
         .findFirst()
         .orElse(2);
+  }
+
+  /** Returns a row as text, with the names of clients. */
+  String show(Fact fact) {
+    Row row = fact.row();
+    return RejectReply.shown(program, fact.relation()) + clients.show(row.slice(1, row.arity()));
+  }
+
+  /** Returns a request and its reply as text, with their moments. */
+  String show(History.Operation operation) {
+    return "%s at moment %d, %s"
+        .formatted(
+            showRequest(operation.request()),
+            operation.start(),
+            operation
+                .reply()
+                .map(reply -> show(reply) + " at moment " + operation.end())
+                .orElse("no reply"));
+  }
+
+  /** Returns a request as a script would state it. */
+  String showRequest(Fact request) {
+    return clients.show(request.row().get(0)) + ": " + show(request);
   }
 }

@@ -88,9 +88,9 @@ class KeyIndependenceTest {
     assertEquals(4, example.span().line());
     assertEquals(
         List.of(
-            "transfer(1, \"a\", \"b\", 300);  // shard 0",
-            "balance(2, \"b\");  // shard 1",
-            "last reply without shards: holds(2, 300)",
+            "transfer(1, \"c\", \"a\", 100);  // shard 1",
+            "balance(2, \"a\");  // shard 0",
+            "last reply without shards: holds(2, 100)",
             "last reply with 2 shards: holds(2, 0)"),
         example.lines());
     assertEquals(example, check(BANK));

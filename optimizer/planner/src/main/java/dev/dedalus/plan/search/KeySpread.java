@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Whether what arrives at a part has different keys. A leader's ballot, say, is a key on which all
- * rules agree, and every message has the same one: all partitions but one would idle.
+ * Measures whether the arrivals at a part have different keys. For example, all rules may agree on
+ * a leader's ballot as their key. Every message has the same ballot, so all partitions but one
+ * would be idle.
  */
 final class KeySpread implements NetworkListener {
   /** The share of arrivals with one value of a key from which on partitions do not help. */
@@ -27,7 +28,7 @@ final class KeySpread implements NetworkListener {
   private final Set<String> parts;
   private final Map<String, List<Fact>> arrived = new HashMap<>();
 
-  /** Prepares to listen to what arrives at some parts. */
+  /** Observes the arrivals at some parts. */
   KeySpread(Set<String> parts) {
     this.parts = Set.copyOf(parts);
   }

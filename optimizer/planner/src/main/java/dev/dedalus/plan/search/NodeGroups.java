@@ -23,13 +23,12 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 
 /**
- * The routers and the parts of a placement as groups of nodes. What its messages cost a node is
- * divided by the number of nodes; what its sockets cost is not: it reads from and writes to each
- * node of the other side, and the more of these there are, the fewer requests share a batch.
+ * The routers and the parts of a placement as groups of nodes. The nodes of a group divide the cost
+ * of messages, but not that of sockets. Each node reads from and writes to every peer, and with
+ * more peers, fewer requests share a batch.
  *
- * <p>A plan that can take more requests has more under way, but they also wait at more nodes that
- * are as busy as each other: where the busiest node has an eighth of the work, a batch is twice as
- * large.
+ * <p>A faster plan has more outstanding requests, but they wait at more nodes that are equally
+ * busy. If the busiest node has an eighth of the work, a batch is twice as large.
  *
  * <p>Partition keys can lower the number of peers and enlarge the batches ({@link
  * PartitionLocality}).
@@ -41,10 +40,10 @@ final class NodeGroups {
   /** The reads and writes between routers and nodes that count in full. */
   private static final double ROUTER_SOCKETS = 4;
 
-  /** What a step costs whatever it holds, in reads and writes. */
+  /** The fixed cost of a step, in socket operations. */
   private static final double STEP = 4;
 
-  /** Messages for a request from which on every batch has some. */
+  /** The number of messages per request from which every batch contains some. */
   private static final double RARE = 1.0 / 8;
 
   private final MachineProfile profile;
@@ -61,17 +60,17 @@ final class NodeGroups {
 
   private final PartitionLocality locality;
 
-  /** What a request costs all parts of the busiest component together, or all routers. */
+  /** The CPU time per request of all parts of the busiest component together, or of all routers. */
   private final double wholeMicros;
 
-  /** What HTTP costs all routers. It does not change the batches between routers and nodes. */
+  /** The cost of HTTP on all routers. It does not change the batches between routers and nodes. */
   private final double callMicros;
 
   /**
    * A group.
    *
    * @param factor multiplies all its costs
-   * @param least how many nodes it may have
+   * @param least its minimum number of nodes
    */
   private record Member(PartLoad load, double factor, RequestKey bursts, int least, int most) {}
 
@@ -79,9 +78,9 @@ final class NodeGroups {
   private record GateLink(int from, int to, GateTraffic traffic) {}
 
   /**
-   * All channels from one group to another: they share a connection.
+   * All channels from one group to another, which share a connection.
    *
-   * @param isWithin whether it joins parts of one logical node, not of any two
+   * @param isWithin whether it joins only parts of the same logical node
    */
   private record Link(int from, int to, boolean isWithin) {}
 
@@ -104,7 +103,7 @@ final class NodeGroups {
     this.sockets = sockets;
   }
 
-  /** Those of a placement; each may have as many nodes as there can be. */
+  /** Returns the groups of a placement, without a limit on their sizes. */
   static NodeGroups of(
       Placement placement, Loads loads, MachineProfile profile, PartitionLocality locality) {
     List<Member> members = new ArrayList<>();
@@ -172,7 +171,7 @@ final class NodeGroups {
     return sockets;
   }
 
-  /** How many messages a request causes on each link. */
+  /** Returns the messages per request on each link. */
   private static SequencedMap<Link, Double> links(
       Placement placement, List<Route> routes, List<GateLink> gates, Loads loads) {
     List<String> names = new ArrayList<>(List.of(Route.CLIENT));
@@ -199,15 +198,16 @@ final class NodeGroups {
     return links;
   }
 
-  /** One for each instance at the other end that is at work; less where messages are rare. */
+  /**
+   * Counts one socket for each active instance at the other end, or a fraction if messages are
+   * rare.
+   */
   private static double sockets(Link link, double messages, PartLoad here, PartLoad there) {
     double used = Math.min(1, messages * here.busiestPart() / RARE);
     return link.isWithin() ? used : used / there.busiestPart();
   }
 
-  /**
-   * The same with as many routers as goals allow, and one partition where a part has to stay whole.
-   */
+  /** Limits the routers as the goals do, and each part that cannot be split to one partition. */
   NodeGroups within(Goals goals, List<Part> parts, Predicate<String> splittable) {
     List<Member> limited = new ArrayList<>();
     for (Member member : members) {
@@ -222,12 +222,12 @@ final class NodeGroups {
         profile, limited, gates, sockets, alignedSockets, locality, wholeMicros, callMicros);
   }
 
-  /** The fewest nodes that each group may have. */
+  /** Returns the minimum number of nodes of each group. */
   List<Integer> least() {
     return members.stream().map(Member::least).toList();
   }
 
-  /** Each group with what sockets cost a node if there are so many nodes; routers first. */
+  /** Returns the groups with their socket costs at these sizes, the routers first. */
   List<Group> at(List<Integer> counts) {
     List<Group> groups = new ArrayList<>();
     double spread = spread(counts);
@@ -294,7 +294,10 @@ final class NodeGroups {
     return group != other && alignedSockets[group][other] > 0;
   }
 
-  /** How many times as much the busiest component does as the busiest node, sockets aside. */
+  /**
+   * Returns the ratio of the busiest component's work to the busiest node's, without socket
+   * operations.
+   */
   private double spread(List<Integer> counts) {
     double most = 0;
     for (int group = 0; group < members.size(); group++) {
@@ -303,7 +306,7 @@ final class NodeGroups {
     return most == 0 ? 1 : wholeMicros / most;
   }
 
-  /** Reads and writes of a node for a batch, with its step. */
+  /** Returns a node's socket operations for one batch, including the cost of its step. */
   private double sockets(int group, List<Integer> counts) {
     double toRouters = 0;
     double amongNodes = 0;

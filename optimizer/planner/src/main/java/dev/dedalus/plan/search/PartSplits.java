@@ -29,7 +29,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** How the parts of a placement can be partitioned so that partitions share the work. */
+/** Finds the ways to partition the parts of a placement so that the partitions share the work. */
 final class PartSplits {
   /** The condition of a refusal to partition by client. */
   static final String UNKNOWN_CLIENTS = "clients";

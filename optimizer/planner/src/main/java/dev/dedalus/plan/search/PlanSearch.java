@@ -10,7 +10,7 @@ import dev.dedalus.rewrite.Step;
 import java.util.List;
 import java.util.Optional;
 
-/** From goals to a plan, or to what keeps it from meeting them. */
+/** Searches for a plan that meets the goals, or for the reason why none does. */
 final class PlanSearch {
   private final PlanningProblem task;
   private final SearchSpace space;
@@ -28,7 +28,7 @@ final class PlanSearch {
     return space;
   }
 
-  /** Searches; the goals have a throughput, pods or cores. */
+  /** Runs the search. The goals must have a throughput, or a budget of pods or cores. */
   PlanResult run() {
     SearchState written = space.start();
     if (search.size(written).isEmpty()) {

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes plans. The same arguments give the same plan. A workload names requests of the program
- * only, each once; {@link Workload#equalShares} is one. No plan has fewer shards than {@link
+ * Creates plans. The same arguments always give the same plan. A workload may name each request of
+ * the program once, as {@link Workload#equalShares} does. No plan has fewer shards than {@link
  * Goals#shards} requires, so the unoptimized program may have a sharding step.
  */
 public final class Planner {
@@ -32,8 +32,8 @@ public final class Planner {
   private Planner() {}
 
   /**
-   * Searches a plan that meets all goals: with a throughput goal the one with the fewest pods, with
-   * a budget only the one with the most throughput, with neither the program as written.
+   * Searches for a plan that meets all goals. With a throughput goal, it has the fewest pods. With
+   * only a budget, it has the highest throughput. With neither, it is the unoptimized program.
    *
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
@@ -42,7 +42,7 @@ public final class Planner {
   }
 
   /**
-   * The same, unless the search is cancelled.
+   * Searches for a plan, unless the search is cancelled.
    *
    * @throws PlanningStoppedException if the search is cancelled
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
@@ -52,7 +52,7 @@ public final class Planner {
     return plan(program, workload, goals, MachineProfile.SHIPPED, cancellation);
   }
 
-  /** The same with the prices of another machine. */
+  /** Searches for a plan with the costs of another machine. */
   public static PlanResult plan(
       CheckedProgram program,
       Workload workload,
@@ -134,7 +134,7 @@ public final class Planner {
   }
 
   /**
-   * The program as written, with the fewest routers.
+   * Returns the unoptimized program with the fewest routers.
    *
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
@@ -143,7 +143,7 @@ public final class Planner {
   }
 
   /**
-   * The program of a plan as written, behind as many routers, to compare the two.
+   * Returns the unoptimized program of a plan with the same number of routers, for a comparison.
    *
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
@@ -151,7 +151,7 @@ public final class Planner {
     return base(plan, MachineProfile.SHIPPED);
   }
 
-  /** The same with the prices of another machine. */
+  /** Like {@link #base(Plan)}, with the costs of another machine. */
   public static Plan base(Plan plan, MachineProfile profile) {
     Goals goals = plan.goals().withRouters(plan.routers());
     return new PlanningProblem(
@@ -160,8 +160,8 @@ public final class Planner {
   }
 
   /**
-   * Exactly these steps, with the fewest routers; of the goals, only the lower bound on shards
-   * applies.
+   * Applies exactly these steps, with the fewest routers. Of the goals, only the lower bound on
+   * shards applies.
    *
    * @return {@code Planned} or {@code StepRefused}
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
@@ -171,7 +171,7 @@ public final class Planner {
     return follow(program, workload, goals, MachineProfile.SHIPPED, steps);
   }
 
-  /** The same with the prices of another machine. */
+  /** Applies exactly these steps, with the costs of another machine. */
   public static PlanResult follow(
       CheckedProgram program,
       Workload workload,

@@ -44,7 +44,10 @@ public record PlanningProblem(
     this(program, workload, goals, MachineProfile.SHIPPED, cancellation);
   }
 
-  /** What a request costs each part of a placement; the number of partitions does not matter. */
+  /**
+   * Returns the CPU time per request of each part, which does not depend on the number of
+   * partitions.
+   */
   public Loads loads(Placement placement) {
     return loads(placement, NetworkListener.NONE);
   }
@@ -116,7 +119,7 @@ public record PlanningProblem(
     return plan(replay, List.of(), routers, predict(replay.placement(), routers));
   }
 
-  /** The plan of steps that were followed. */
+  /** Returns the plan of a replay. */
   Plan plan(Replay replay, List<Refusal> refusals, int routers, Loads loads) {
     return plan(
         replay,

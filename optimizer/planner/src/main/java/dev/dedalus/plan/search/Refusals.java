@@ -15,13 +15,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What was tried and does not apply: the latest of each rewrite, part and set of rules, but for
- * steps that cannot be said of a part that is at a gate by now.
+ * The refusals of one search. It keeps the latest for each rewrite, part and set of rules, except
+ * for steps that no longer apply because the part is now at a gate.
  */
 final class Refusals {
   private static final String NO_SUCH_STEP = "step";
 
-  /** The most that a plan lists. */
+  /** The limit on the refusals in a plan. */
   static final int MOST = 200;
 
   private final SequencedMap<Tried, Refusal> refusals = new LinkedHashMap<>();
@@ -36,8 +36,8 @@ final class Refusals {
   }
 
   /**
-   * Those about the parts of a structure and their rules: those that would have helped first, then
-   * in the order in which they were met. What was tried on the way and given up is not listed.
+   * Returns the refusals that concern the final parts and their rules. Those that would have helped
+   * come first, and the others follow in the order of the search.
    *
    * @param helps whether a plan would be better if a part could be split
    */
@@ -56,7 +56,7 @@ final class Refusals {
     return helping.stream().limit(MOST).toList();
   }
 
-  /** Whether the part is still there, with these rules. */
+  /** Whether the part still exists and has these rules. */
   private static boolean isAbout(SearchState structure, Refusal refusal) {
     Optional<Part> part =
         structure.parts().stream()

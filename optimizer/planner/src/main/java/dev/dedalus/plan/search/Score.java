@@ -4,9 +4,9 @@ import dev.dedalus.placement.Placement;
 import java.util.Comparator;
 
 /**
- * How well a structure serves the goals; the least is the best. Plans that meet the goals come
- * first. With a throughput goal that is met the fewest pods count, else the least load of the
- * busiest node; then the fewest steps, then what the steps say, so that there is one best.
+ * Ranks a search state by the goals; lower is better. States that meet the goals come first. They
+ * are ordered by pods if a throughput goal is met, and otherwise by the load of the busiest node.
+ * The number of steps, and then their text, break ties.
  *
  * @param byPods whether pods count more than load
  */
@@ -18,7 +18,7 @@ record Score(boolean meets, boolean byPods, double micros, long pods, int stuck,
   /** The share of the pods that an added part may leave, if it gains too little throughput. */
   private static final double FEWER_PODS = 0.8;
 
-  /** What a gate has to bring: what passes one waits for messages there and back. */
+  /** The gain that a gate needs, because it adds a round trip to each request. */
   private static final double BETTER_BY_GATE = 0.8;
 
   private static final Comparator<Score> ORDER =
@@ -53,13 +53,16 @@ record Score(boolean meets, boolean byPods, double micros, long pods, int stuck,
     return ORDER.compare(this, other);
   }
 
-  /** Whether a search should go on from this: it is better, or fewer parts are in the way. */
+  /**
+   * Whether the search should continue from this state, because it is better or has fewer
+   * unsplittable bottlenecks.
+   */
   boolean improvesOn(Score other) {
     boolean asGood = meets == other.meets() && micros <= other.micros() && pods == other.pods();
     return isWorthMoreThan(other) || (!byPods && asGood && stuck < other.stuck());
   }
 
-  /** Whether this is worth more steps than another: by some of the load at least. */
+  /** Whether this state gains enough over another to justify its additional steps. */
   boolean isWorthMoreThan(Score other) {
     if (meets != other.meets()) {
       return meets;

@@ -11,14 +11,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How many partitions and routers a structure gets.
+ * The numbers of partitions and routers for a search state.
  *
- * @param groups what each node has to do then; routers first
- * @param allocation routers first, then the parts in order
- * @param micros of one core for a request where there is least of it: on the busiest node, or all
- *     cores together
+ * @param groups the resulting work of each node, the routers first
+ * @param allocation the routers first, then the parts in order
+ * @param micros the CPU time per request at the bottleneck, which is the busiest node or the core
+ *     budget
  * @param meets whether all goals are met
- * @param stuck how many parts are as busy as the busiest and cannot be split
+ * @param stuck the number of parts that are as busy as the busiest, and cannot be split
  */
 record Sizing(List<Group> groups, Allocation allocation, double micros, boolean meets, int stuck) {
   /** The share of the busiest node's load from which a node counts as equally busy. */
@@ -27,10 +27,10 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
   private static final int ROUNDS_MAX = 6;
   private static final int CONGESTION_NORM = 4;
 
-  /** A group of more nodes than this grows by more than one at a time. */
+  /** Above this size, a group grows by more than one node at a time. */
   private static final int GROWTH = 32;
 
-  /** How much more the busiest node may have to do where that takes fewer pods. */
+  /** The additional load on the busiest node that is accepted to save pods. */
   private static final double HARDLY_MORE = 1.02;
 
   /** The gain that justifies other keys, or other counts for their sake. */
@@ -50,23 +50,24 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
         : micros * NOTICEABLY_MORE < other.micros;
   }
 
-  /** Partitions of the part at this position. */
+  /** Returns the number of partitions of the part at this position. */
   int partitions(int part) {
     return allocation.counts().get(part + 1);
   }
 
   /**
-   * The sizing that serves the goals best. What sockets cost depends on how many nodes there are,
-   * and how many there should be on that: so it is asked again for what was found.
+   * Returns the sizing that serves the goals best. Socket costs depend on the numbers of nodes and
+   * the reverse, so the computation is repeated with its own result.
    *
-   * @return empty if there are not enough pods for the least
+   * @return empty if the minimum counts exceed the pod budget
    */
   static Optional<Sizing> of(NodeGroups nodes, GoalBounds bounds, double totalMicros) {
     return reaching(nodes, bounds, totalMicros).or(() -> filling(nodes, bounds, totalMicros));
   }
 
   /**
-   * The fewest pods that meet a throughput goal; empty if there is none, or they do not suffice.
+   * Returns the fewest pods that meet a throughput goal; empty without such a goal, or if the
+   * budget is too small.
    */
   private static Optional<Sizing> reaching(
       NodeGroups nodes, GoalBounds bounds, double totalMicros) {
@@ -75,7 +76,10 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
         .map(allocation -> sizing(nodes, allocation.counts(), bounds, totalMicros));
   }
 
-  /** The fewest pods with which no node has more to do than a bound; empty if that is never so. */
+  /**
+   * Returns the fewest pods with which no node's load exceeds a bound, or empty if no count
+   * achieves that.
+   */
   static Optional<Allocation> reach(NodeGroups nodes, double micros) {
     return growth(nodes)
         .filter(counts -> isWithin(nodes, counts, micros))
@@ -194,7 +198,7 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
     return found;
   }
 
-  /** The best on the way of growth. */
+  /** Returns the best sizing among those of {@link #growth}. */
   private static Sizing grown(NodeGroups nodes, GoalBounds bounds, double totalMicros) {
     Sizing best =
         growth(nodes)
@@ -206,15 +210,15 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
   }
 
   /**
-   * From the fewest nodes on the busiest group gets more, as long as it may. Unlike filling this
-   * heeds what each of them costs the others.
+   * Starts with the fewest nodes, and repeatedly grows the busiest group. Unlike water filling,
+   * this accounts for the socket costs that each node adds to its peers.
    */
   private static Stream<List<Integer>> growth(NodeGroups nodes) {
     return Stream.iterate(
         nodes.least(), counts -> !counts.isEmpty(), counts -> more(nodes, counts));
   }
 
-  /** Empty if the busiest group has all that it may have. */
+  /** Grows the busiest group, or returns no counts if that group is at its maximum. */
   private static List<Integer> more(NodeGroups nodes, List<Integer> counts) {
     List<Group> groups = nodes.at(counts);
     int group =
@@ -228,7 +232,7 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
     return more.equals(counts) ? List.of() : more;
   }
 
-  /** Without nodes that bring next to nothing: others write to each of them. */
+  /** Removes the nodes that gain almost nothing, because each one costs its peers a socket. */
   private static List<Integer> withoutIdle(NodeGroups nodes, List<Integer> all) {
     double least = busiest(nodes.at(all), all);
     List<Integer> counts = new ArrayList<>(all);
@@ -248,7 +252,10 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
     return counts;
   }
 
-  /** More nodes take more cores: so few that these are not what limits, as far as that goes. */
+  /**
+   * More nodes use more cores, so this limits their number until the core budget is no longer the
+   * bottleneck, if it can.
+   */
   private static Optional<Allocation> fill(
       List<Group> groups, GoalBounds bounds, double totalMicros) {
     Optional<Allocation> most =
@@ -258,7 +265,7 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
             groups, bounds.pods(), bounds.enough(totalMicros + found.moreMicros(groups))));
   }
 
-  /** What so many nodes bring. */
+  /** Returns the sizing with these numbers of nodes. */
   private static Sizing sizing(
       NodeGroups nodes, List<Integer> counts, GoalBounds bounds, double totalMicros) {
     List<Group> groups = nodes.at(counts);

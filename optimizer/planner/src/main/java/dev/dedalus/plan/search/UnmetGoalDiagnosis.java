@@ -61,7 +61,7 @@ final class UnmetGoalDiagnosis {
         base);
   }
 
-  /** A component cannot be given a relay. */
+  /** Reports that a component cannot have a relay. */
   PlanResult.Unreachable relay(String message, Plan base) {
     return new PlanResult.Unreachable(
         "entry",
@@ -70,7 +70,7 @@ final class UnmetGoalDiagnosis {
         base);
   }
 
-  /** The relays alone make requests wait for too many messages. */
+  /** Reports that the relays alone add too many hops. */
   PlanResult.Unreachable hops(int hops, Plan base) {
     return new PlanResult.Unreachable(
         "maxAddedHops",
@@ -82,7 +82,7 @@ final class UnmetGoalDiagnosis {
         base);
   }
 
-  /** The throughput is not reached. */
+  /** Reports that the throughput goal is out of reach. */
   PlanResult.Unreachable throughput(SearchState structure, Plan best) {
     boolean hasBudget = task.goals().maxPods().isPresent() || task.goals().maxCpu().isPresent();
     SearchState roomy = hasBudget ? further(search, structure) : structure;

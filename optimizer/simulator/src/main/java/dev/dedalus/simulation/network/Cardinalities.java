@@ -5,10 +5,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a run of a simulated network amounted to: what a cost model needs to know about a workload.
+ * The counts of a simulated run, from which the cost model works.
  *
- * @param requests submitted
- * @param nodes counts of every physical node, by name
+ * @param requests the number that were submitted
+ * @param nodes the counts of every physical node, by name
  */
 public record Cardinalities(long requests, SortedMap<String, NodeCounts> nodes) {
   public Cardinalities {
@@ -28,33 +28,35 @@ public record Cardinalities(long requests, SortedMap<String, NodeCounts> nodes) 
     return counts;
   }
 
-  /** Messages of a relation that nodes sent, replies included; each destination counts. */
+  /**
+   * Returns the messages or replies of a relation that all nodes sent, once for each destination.
+   */
   public long sent(String relation) {
     return nodes.values().stream().mapToLong(node -> node.sent(relation)).sum();
   }
 
-  /** Arrivals of a relation at nodes: messages, requests, timers. */
+  /** Returns the arrivals of a message, request or timer at all nodes. */
   public long received(String relation) {
     return nodes.values().stream().mapToLong(node -> node.received(relation)).sum();
   }
 
-  /** Facts that a rule derived, on all nodes. */
+  /** Returns the facts that a rule derived on all nodes. */
   public long derived(String rule) {
     return nodes.values().stream().mapToLong(node -> node.derived(rule)).sum();
   }
 
-  /** A count per request; 0 without requests. */
+  /** Divides a count by the number of requests, or returns 0 without requests. */
   public double perRequest(long count) {
     return requests == 0 ? 0 : (double) count / requests;
   }
 
   /**
-   * Counts of one physical node.
+   * The counts of one physical node.
    *
-   * @param steps idle ones included
+   * @param steps including idle ones
    * @param sent messages by relation
    * @param received arrivals by relation
-   * @param derived facts by the rule's id; carried facts that stay are not derived again
+   * @param derived facts by the rule's id; a retained fact counts only once
    */
   public record NodeCounts(
       long steps,
@@ -68,22 +70,22 @@ public record Cardinalities(long requests, SortedMap<String, NodeCounts> nodes) 
       derived = Collections.unmodifiableSortedMap(new TreeMap<>(derived));
     }
 
-    /** Messages of a relation sent. */
+    /** Returns the sent messages of a relation. */
     public long sent(String relation) {
       return sent.getOrDefault(relation, 0L);
     }
 
-    /** Arrivals of a relation. */
+    /** Returns the arrivals of a relation. */
     public long received(String relation) {
       return received.getOrDefault(relation, 0L);
     }
 
-    /** Facts that a rule derived. */
+    /** Returns the facts that a rule derived. */
     public long derived(String rule) {
       return derived.getOrDefault(rule, 0L);
     }
 
-    /** All arrivals. */
+    /** Returns the arrivals of all relations. */
     public long receivedAll() {
       return sum(received);
     }

@@ -41,6 +41,11 @@ public final class ManualScheduling {
     return node.isOpen();
   }
 
+  /** Whether the node has not crashed, or has started again. */
+  public boolean isUp() {
+    return !network.isDown(node.logical());
+  }
+
   /** Returns the node's current state. */
   public NodeState state() {
     return node.state();

@@ -11,9 +11,9 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.List;
 import java.util.Set;
 
-/** Hears what happens in a simulated network, as it happens. */
+/** Receives the events of a simulated network. */
 public interface NetworkListener {
-  /** Hears nothing. */
+  /** Ignores all events. */
   NetworkListener NONE =
       new NetworkListener() {
         @Override
@@ -24,14 +24,15 @@ public interface NetworkListener {
       };
 
   /**
-   * A node before an acknowledged gate has handed over batches; the step that made them follows.
+   * The upstream node of an acknowledged gate has sent batches. The step that produced them is
+   * reported next.
    */
   default void handedOver(PhysicalNode before, int batches) {}
 
-  /** A node behind an acknowledged gate takes a batch; the step that does follows. */
+  /** The downstream node of an acknowledged gate takes a batch. Its step is reported next. */
   default void applied(PhysicalNode behind, PhysicalNode before) {}
 
-  /** What waited at a gate leaves; its step was before. */
+  /** A gate releases the messages of an earlier step. */
   default void released(PhysicalNode node, List<Message> sends) {
     stepped(node, List.of(), sends);
   }
@@ -58,17 +59,19 @@ public interface NetworkListener {
   /**
    * A node has taken a step.
    *
-   * @param sends what leaves with it
+   * @param sends the messages that leave with it
    */
   void stepped(PhysicalNode node, List<Fact> arrivals, List<Message> sends);
 
-  /** A request or message does not arrive: its sender or receiver is down, or it was to be lost. */
+  /**
+   * A request or message is lost, because its sender or receiver is down, or by an injected fault.
+   */
   void lost(Message message);
 
   /**
    * A logical node has crashed.
    *
-   * @param kept what its parts still have
+   * @param kept the durable rows of its parts
    */
   default void crashed(NodeValue node, Set<Fact> kept) {}
 }

@@ -7,8 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What does not work in a simulated network: nodes that are down or frozen, and messages that are
- * lost.
+ * The current faults of a simulated network: nodes that are down or frozen, and links that lose
+ * messages.
  */
 final class Outages {
   private final Set<NodeValue> down = new HashSet<>();
@@ -46,12 +46,12 @@ final class Outages {
     return !down.contains(node) && !frozen.contains(node);
   }
 
-  /** Whether something waits for a node that takes steps. */
+  /** Whether a running node has something to process. */
   boolean isBusy(SimulatedNode node) {
     return node.isBusy() && isRunning(node.logical());
   }
 
-  /** Those that are not down, or all if all are. */
+  /** Returns the nodes that are up, or all of them if none is. */
   List<NodeValue> reachable(List<NodeValue> nodes) {
     List<NodeValue> up = nodes.stream().filter(node -> !isDown(node)).toList();
     return up.isEmpty() ? nodes : up;
@@ -69,7 +69,7 @@ final class Outages {
     return down.contains(node);
   }
 
-  /** Whether what is sent now does not arrive; a sender of null is a client. */
+  /** Whether a message that is sent now is lost. A null sender is a client. */
   boolean isLost(@Nullable NodeValue sender, NodeValue receiver) {
     return down.contains(receiver)
         || (sender != null && lossy.contains(new Link(sender, receiver)));

@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
  * same settings, for any program and placement.
  */
 public final class ShardedNetwork {
-  /** The upper half of the sessions of a simulated router, whose replies are {@link Notice}s. */
+  /** The upper half of a session of a router. As in a real one, it is negative. */
   public static final long ROUTER = Long.MIN_VALUE;
 
   private final List<Notice> notices = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class ShardedNetwork {
 
   private List<Member> members;
 
-  /** A reply that a router handles itself. */
+  /** A reply as it reaches a router. */
   public record Notice(Shard shard, Message reply) {}
 
   private record RequestId(Value client, Value id) {}
@@ -155,6 +155,17 @@ public final class ShardedNetwork {
     route(client, request, columns).submit(client, request, columns, target);
   }
 
+  /** Sends a message of a router to a node of the shard that the router has chosen. */
+  public void submit(int shard, Message message) {
+    ClientValue client = (ClientValue) message.row().get(0);
+    List<Value> columns = message.row().slice(1, message.row().arity()).values();
+    var _ = route(client, message.relation(), columns);
+    members
+        .get(shard)
+        .network
+        .submit(client, message.relation(), columns, (NodeValue) message.location());
+  }
+
   private SimulatedNetwork route(ClientValue client, String request, List<Value> columns) {
     Optional<Value> key = key(program, request, columns);
     if (key.isEmpty()) {
@@ -190,7 +201,10 @@ public final class ShardedNetwork {
     return Collections.unmodifiableList(replies);
   }
 
-  /** Returns the notices since the last call. */
+  /**
+   * Returns all replies since the last call, including foreign ones and those that a router handles
+   * itself.
+   */
   public List<Notice> takeNotices() {
     members.forEach(this::collectReplies);
     List<Notice> taken = List.copyOf(notices);
@@ -202,13 +216,18 @@ public final class ShardedNetwork {
     List<Message> sent = member.network.replies();
     for (; member.collectedReplies < sent.size(); member.collectedReplies++) {
       Message reply = sent.get(member.collectedReplies);
-      if ((RouterProtocol.isReply(reply.relation()) && ServiceContract.isService(program))
-          || (reply.location() instanceof ClientValue session && session.high() == ROUTER)) {
-        notices.add(new Notice(member.shard, reply));
-      } else if (member.shard.count() == 1 || answersOwnRequest(member.shard, reply)) {
+      notices.add(new Notice(member.shard, reply));
+      if (!isForRouter(reply)
+          && (member.shard.count() == 1 || answersOwnRequest(member.shard, reply))) {
         replies.add(reply);
       }
     }
+  }
+
+  /** Whether a router handles a reply itself, instead of passing it on to a client. */
+  public boolean isForRouter(Message reply) {
+    return (RouterProtocol.isReply(reply.relation()) && ServiceContract.isService(program))
+        || (reply.location() instanceof ClientValue session && session.high() < 0);
   }
 
   private boolean answersOwnRequest(Shard shard, Message reply) {

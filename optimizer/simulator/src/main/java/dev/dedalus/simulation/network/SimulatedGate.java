@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A gate of one logical node of a simulated network. Batches, acknowledgements and releases are
- * under way until a node takes them; between two nodes they keep their order.
+ * An ordered or acknowledged gate of one logical node in a simulated network. Batches,
+ * acknowledgements and releases are in flight until a node takes them, and keep their order between
+ * two nodes.
  */
 final class SimulatedGate {
   private final boolean acknowledged;
@@ -34,7 +35,9 @@ final class SimulatedGate {
   private final boolean freezes;
   private final Set<String> sealed;
 
-  /** What has been sent on sealed channels, by node before and number of batches then. */
+  /**
+   * The messages on sealed channels, by the upstream node and its number of batches at the time.
+   */
   private final Map<PhysicalNode, SortedMap<Long, SealedMessages>> pieces = new HashMap<>();
 
   private SimulatedGate(Gate gate, List<PhysicalNode> before, List<PhysicalNode> behind) {
@@ -48,7 +51,7 @@ final class SimulatedGate {
     end();
   }
 
-  /** The ordered and acknowledged gates at which nodes of a placement are. */
+  /** Returns the ordered or acknowledged gate of each node that has one. */
   static Map<PhysicalNode, SimulatedGate> of(Placement placement) {
     Map<PhysicalNode, SimulatedGate> gates = new HashMap<>();
     for (Gate gate : placement.gates()) {
@@ -65,7 +68,7 @@ final class SimulatedGate {
     return gates;
   }
 
-  /** What is between a node before the gate and one behind it, counted in batches. */
+  /** The traffic between one upstream and one downstream node, counted in batches. */
   private static final class Lane {
     private final PhysicalNode before;
     private final PhysicalNode behind;
@@ -89,7 +92,7 @@ final class SimulatedGate {
     }
   }
 
-  /** Ends the present life of the logical node; what waits is lost. */
+  /** Ends the logical node's incarnation, and returns the messages that are lost. */
   List<Message> end() {
     List<Message> lost = new ArrayList<>();
     waiting.values().forEach(sends -> lost.addAll(sends.upTo(Long.MAX_VALUE)));
@@ -110,23 +113,25 @@ final class SimulatedGate {
     return incoming.getOrDefault(node, List.of());
   }
 
-  /** How many batches of a node all partitions behind have acknowledged. */
+  /** Returns the number of a node's batches that all downstream partitions have acknowledged. */
   private long acknowledged(PhysicalNode before) {
     return from(before).stream().mapToLong(lane -> lane.acknowledged).min().orElse(0);
   }
 
-  /** How many nodes take what a node hands over. */
+  /** Returns the number of nodes that receive a node's batches. */
   int readers(PhysicalNode before) {
     return from(before).size();
   }
 
-  /** Whether a node may take what else arrives: it has begun and is not frozen. */
+  /**
+   * Whether a node may take other arrivals, which requires that it has started and is not frozen.
+   */
   boolean isOpen(PhysicalNode node) {
     return to(node).stream()
         .allMatch(lane -> lane.applied > 0 && !(freezes && lane.applied > lane.released));
   }
 
-  /** Whether a node can take a batch: to begin, the first of every node before the gate. */
+  /** Whether a node can take a batch. To start, it needs the first batch of every upstream node. */
   boolean offers(PhysicalNode node) {
     List<Lane> to = to(node);
     return to.stream().anyMatch(lane -> !lane.batches.isEmpty())
@@ -159,8 +164,8 @@ final class SimulatedGate {
   }
 
   /**
-   * A batch that a node takes: the next of some node before the gate; to begin, the first of all,
-   * as all first steps are one step of the logical node.
+   * Takes the next batch of some upstream node. At the start, it takes the first batches of all,
+   * because all first steps are one step of the logical node.
    */
   StepBatch take(PhysicalNode node, Choices random, NetworkListener listener) {
     List<Lane> offering = to(node).stream().filter(lane -> !lane.batches.isEmpty()).toList();
@@ -182,9 +187,9 @@ final class SimulatedGate {
   }
 
   /**
-   * A node has taken a step.
+   * Records a node's step.
    *
-   * @return what of its sends leaves
+   * @return the messages that leave at once
    */
   List<Message> stepped(PhysicalNode node, StepResult result, NetworkListener listener) {
     List<Lane> from = from(node);
@@ -207,7 +212,10 @@ final class SimulatedGate {
         : result.sends();
   }
 
-  /** What a node behind sends itself; the rest goes to the node before. */
+  /**
+   * Returns the messages that a downstream node sends itself. Those on sealed channels go to the
+   * upstream node.
+   */
   private List<Message> unsealed(Lane lane, List<Message> sends) {
     List<Message> own = new ArrayList<>();
     for (Message message : sends) {
@@ -223,7 +231,10 @@ final class SimulatedGate {
     return own;
   }
 
-  /** What a node before sends for those behind, once they have acknowledged so many batches. */
+  /**
+   * Returns the messages that an upstream node sends for its downstream nodes, once they have
+   * acknowledged this many batches.
+   */
   private List<Message> united(PhysicalNode before, long batches) {
     SortedMap<Long, SealedMessages> known = pieces.getOrDefault(before, new TreeMap<>());
     SortedMap<Long, SealedMessages> complete = known.headMap(batches + 1);
@@ -244,7 +255,7 @@ final class SimulatedGate {
     return waiting.computeIfAbsent(node, none -> new WaitingSends());
   }
 
-  /** Whether an acknowledgement or a release is under way to a node. */
+  /** Whether an acknowledgement or a release is in flight to a node. */
   boolean hasSignal(PhysicalNode node) {
     return acknowledged && lanes.stream().anyMatch(lane -> signals(lane, node));
   }
@@ -256,9 +267,9 @@ final class SimulatedGate {
   }
 
   /**
-   * A node takes an acknowledgement or a release.
+   * Lets a node take an acknowledgement or a release.
    *
-   * @return what leaves then
+   * @return the messages that this releases
    */
   List<Message> signal(PhysicalNode node, Choices random) {
     List<Lane> signalling = lanes.stream().filter(lane -> signals(lane, node)).toList();

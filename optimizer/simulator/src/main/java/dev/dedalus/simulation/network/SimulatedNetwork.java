@@ -34,10 +34,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All physical nodes of a placement in one thread. An event is a step of a random node with a
- * random part of what waits for it, so messages are reordered and batched; some steps are idle.
- * Messages are lost where a node crashes or they are told to be, else never. The same placement,
- * settings and calls give the same run.
+ * Simulates all physical nodes of a placement in one thread. An event is a step of a random node
+ * with a random subset of its waiting messages, so messages are reordered and batched. Some steps
+ * are idle. Only crashes and injected faults lose messages. The same placement, settings and calls
+ * give the same run.
  */
 public final class SimulatedNetwork {
   private static final int IDLE_ONE_IN = 8;
@@ -57,25 +57,26 @@ public final class SimulatedNetwork {
   private long unread;
 
   /**
-   * Starts all nodes: their first steps have run, what these send is on its way.
+   * Starts all nodes. Afterwards, their first steps have run, and the messages of those are in
+   * flight.
    *
-   * @throws dev.dedalus.evaluate.StepException if a first step meets a limit
+   * @throws dev.dedalus.evaluate.StepException if a first step exceeds a limit
    */
   public SimulatedNetwork(Placement placement, SimulationSettings settings) {
     this(placement, settings, NetworkListener.NONE);
   }
 
   /**
-   * The same.
+   * Starts all nodes, with a listener.
    *
-   * @param listener hears the first steps, too
+   * @param listener also receives the first steps
    */
   public SimulatedNetwork(
       Placement placement, SimulationSettings settings, NetworkListener listener) {
     this(new StepFunctionCache(placement), settings, listener);
   }
 
-  /** The same with step functions that other simulations share. */
+  /** Starts all nodes, with step functions that other simulations share. */
   SimulatedNetwork(
       StepFunctionCache functions, SimulationSettings settings, NetworkListener listener) {
     this(functions, settings, listener, node -> settings.steps());
@@ -131,8 +132,8 @@ public final class SimulatedNetwork {
   }
 
   /**
-   * Sends a request to the instance, or instances, that its declaration names; of {@code any} a
-   * random one that is not down.
+   * Sends a request to the instances that its declaration names. For {@code to any}, that is a
+   * random one that is up.
    *
    * @param columns as declared, without the client
    * @throws IllegalArgumentException if there is no such request
@@ -168,9 +169,9 @@ public final class SimulatedNetwork {
   }
 
   /**
-   * A logical node ends. What waits for it is lost, of what it sent some is, and it has only what
-   * its component keeps, or nothing where the program is not durable. Batches that have not passed
-   * its gates are lost too, unless they are logged.
+   * Crashes a logical node. Its waiting messages are lost, and so are some that it has sent. It
+   * retains only its durable rows, and none if the program has no WALs. Batches that have not
+   * passed its gates are lost too, unless they are logged.
    */
   public void crash(NodeValue node) {
     outages.crash(node);
@@ -231,9 +232,9 @@ public final class SimulatedNetwork {
   }
 
   /**
-   * A logical node that has crashed starts again.
+   * Restarts a logical node that has crashed.
    *
-   * @throws dev.dedalus.evaluate.StepException if its first step meets a limit
+   * @throws dev.dedalus.evaluate.StepException if its first step exceeds a limit
    */
   public void start(NodeValue node) {
     outages.start(node);
@@ -309,45 +310,41 @@ public final class SimulatedNetwork {
     return outages.isDown(node);
   }
 
-  /** A logical node takes no steps, and has all that it had, until it is not frozen any more. */
+  /** Freezes or thaws a logical node. A frozen node takes no steps, and loses nothing. */
   public void freeze(NodeValue node, boolean begins) {
     outages.freeze(node, begins);
   }
 
-  /** What a logical node sends to another is lost from now on. */
+  /** Loses all further messages from one logical node to another. */
   public void lose(NodeValue from, NodeValue to) {
     outages.lose(from, to);
   }
 
-  /** What a logical node sends to another arrives again. */
+  /** Stops losing the messages from one logical node to another. */
   public void heal(NodeValue from, NodeValue to) {
     outages.heal(from, to);
   }
 
   /**
-   * Runs until nothing waits that may go on and all timers have fired as often as they may.
+   * Runs until no node can take a message, and no timer has a firing left.
    *
-   * @return whether that is so; else the bound on events was met first
-   * @throws dev.dedalus.evaluate.StepException if a step meets a limit
+   * @return false if the limit on events was reached first
+   * @throws dev.dedalus.evaluate.StepException if a step exceeds a limit
    */
   public boolean run() {
     return run(() -> {});
   }
 
   /**
-   * The same.
+   * Like {@link #run()}, with a callback.
    *
-   * @param beforeEvent runs before every step; what it throws ends the run
+   * @param beforeEvent runs before every step, and can end the run with an exception
    */
   public boolean run(Runnable beforeEvent) {
     return run(settings.maxEvents(), beforeEvent);
   }
 
-  /**
-   * The same.
-   *
-   * @param events how many at most
-   */
+  /** Like {@link #run(Runnable)}, with another limit on the events. */
   public boolean run(long events, Runnable beforeEvent) {
     for (long event = 0; event < events; event++) {
       beforeEvent.run();
@@ -366,12 +363,12 @@ public final class SimulatedNetwork {
   }
 
   /**
-   * Runs as busy nodes do: they take turns, and each takes all that one sender has sent, as it
-   * would from a socket. So what they do depends on no luck of the draw.
+   * Runs as busy nodes do, with as little chance as possible. The nodes take turns, and each takes
+   * all messages of one sender, as it would from a socket.
    *
-   * @param beforeEvent runs before every step; what it throws ends the run
-   * @return whether nothing waits any more; else the bound on events was met first
-   * @throws dev.dedalus.evaluate.StepException if a step meets a limit
+   * @param beforeEvent runs before every step, and can end the run with an exception
+   * @return false if the limit on events was reached first
+   * @throws dev.dedalus.evaluate.StepException if a step exceeds a limit
    */
   public boolean runInTurns(Runnable beforeEvent) {
     for (long event = 0; event < settings.maxEvents() && !isQuiet(); ) {
@@ -432,7 +429,10 @@ public final class SimulatedNetwork {
     return replies.stream().filter(reply -> reply.location().equals(client)).toList();
   }
 
-  /** Messages that nobody reads: their component does not, or the instance does not exist. */
+  /**
+   * Counts the messages without a receiver, because the component does not read them or the
+   * instance does not exist.
+   */
   public long unread() {
     return unread;
   }
@@ -458,14 +458,14 @@ public final class SimulatedNetwork {
     return found;
   }
 
-  /** Lets each timer without key fire so many times more. */
+  /** Gives each periodic timer this many further firings. */
   public void armTimers(int firings) {
     order.forEach(node -> node.arm(firings));
   }
 
   /**
-   * Lets each timer without key, and each row that a keyed timer waits for, fire once more on all
-   * nodes that are not down.
+   * Gives one further firing to each periodic timer and each row of a keyed timer, on all nodes
+   * that are up.
    */
   public void armAll() {
     order.stream().filter(node -> !outages.isDown(node.logical())).forEach(SimulatedNode::armAll);
@@ -480,13 +480,13 @@ public final class SimulatedNetwork {
     });
   }
 
-  /** Begins to count anew. */
+  /** Resets the counts. */
   public void resetCounts() {
     requests = 0;
     order.forEach(SimulatedNode::resetCounts);
   }
 
-  /** What happened so far. */
+  /** Returns the counts so far. */
   public Cardinalities cardinalities() {
     TreeMap<String, Cardinalities.NodeCounts> counts = new TreeMap<>();
     nodes.forEach((node, simulated) -> counts.put(node.name(), simulated.counts()));

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A physical node of a simulated network: its state, what waits for it, what it did. */
+/** A physical node of a simulated network, with its state, its waiting messages and its counts. */
 final class SimulatedNode implements SimulatedKeyedGate.Host {
   private final PhysicalNode node;
   private final NetworkListener listener;
@@ -64,9 +64,9 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   private Optional<String> awaited = Optional.empty();
 
   /**
-   * A node before its first step.
+   * Creates a node that has not taken its first step.
    *
-   * @param gate the ordered or acknowledged gate at which it is, if any
+   * @param gate its ordered or acknowledged gate, if any
    * @param keyed its end of a keyed gate, if any
    */
   SimulatedNode(
@@ -96,7 +96,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     arm(timerFirings);
   }
 
-  /** Lets each timer without key fire so many times more. */
+  /** Gives each periodic timer this many further firings. */
   void arm(int firings) {
     if (firings > 0) {
       unkeyed.forEach(timer -> timers.add(new Timer(new Fact(timer, Row.EMPTY), firings)));
@@ -108,7 +108,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     timers.add(new Timer(timer, 1));
   }
 
-  /** Lets each timer without key, and each row that a keyed timer waits for, fire once more. */
+  /** Gives one further firing to each periodic timer and each row of a keyed timer. */
   void armAll() {
     arm(1);
     for (Timer timer : standing.values()) {
@@ -118,7 +118,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     }
   }
 
-  /** Ends: what waits is lost, and all of its state that it does not keep. */
+  /** Loses the waiting messages, and all rows that are not durable. */
   void crash(Predicate<String> keeps) {
     if (gate != null) {
       gate.end().forEach(listener::lost);
@@ -183,12 +183,15 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     return awaited.isPresent();
   }
 
-  /** Loses some of what a node that has crashed had sent. */
+  /** Loses some of the waiting messages from a node that has crashed. */
   void loseFrom(NodeValue sender) {
     waiting.someOf(sender).forEach(listener::lost);
   }
 
-  /** Starts again with what it keeps: the first step; behind a gate it waits for a batch. */
+  /**
+   * Restarts with the durable rows. The first step runs at once, unless it waits for the batch of a
+   * gate.
+   */
   List<Message> restart(StepFunction again) {
     List<Fact> kept = state.facts();
     starts++;
@@ -218,12 +221,12 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     rollBack(ancestor.state.facts().stream().filter(selected).toList());
   }
 
-  /** The logical node that it is a piece of. */
+  /** Returns the logical node to which it belongs. */
   NodeValue logical() {
     return node.logical();
   }
 
-  /** Begins to count anew. */
+  /** Resets the counts. */
   void resetCounts() {
     steps = 0;
     ticks = 0;
@@ -232,12 +235,12 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     derived.clear();
   }
 
-  /** Puts something on its way; null: a client sends it. */
+  /** Adds a waiting message. A null sender is a client. */
   void send(Message message, @Nullable NodeValue sender) {
     waiting.add(message, sender);
   }
 
-  /** Whether anything waits that it may take, or a timer is left. */
+  /** Whether the node has a message, a timer or a gate event that it may take. */
   boolean isBusy() {
     return (gate != null && (gate.offers(node) || gate.hasSignal(node)))
         || (keyed != null && keyed.events() > 0)
@@ -262,7 +265,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     return state;
   }
 
-  /** The first step; behind a gate it waits for a batch. */
+  /** Runs the first step, unless that waits for the batch of a gate. */
   List<Message> start() {
     return keyed == null ? idle() : keyed.start(this);
   }
@@ -287,14 +290,14 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   }
 
   /**
-   * A step with some of what waits: one, about half, or all; sometimes with a timer. Or with the
-   * next batch of a gate. Or what leaves once that is acknowledged.
+   * Runs a random event: a step with one, about half or all waiting messages and sometimes a timer,
+   * a step with the next batch of a gate, or a release at a gate.
    */
   List<Message> deliver() {
     return deliver(this::some);
   }
 
-  /** The same with all that waits of the sender that has waited longest. */
+  /** Like {@link #deliver()}, but a step takes all messages from the sender of the oldest one. */
   List<Message> deliverBatch() {
     return deliver(() -> waiting.isEmpty() ? some() : facts(waiting.ofFirstSender()));
   }
@@ -389,7 +392,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     return arrivals;
   }
 
-  /** A step without arrivals; behind a gate none before the first batch, nor while frozen. */
+  /** Runs a step without arrivals, if the node is {@linkplain #isOpen open}. */
   List<Message> idle() {
     return isOpen() ? receive(List.of()) : List.of();
   }
@@ -437,7 +440,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     return new Cardinalities.NodeCounts(steps, ticks, sent, received, derived);
   }
 
-  /** A row that a keyed timer waits for has one of its own while it stands. */
+  /** Arms or cancels the timer for one row of a keyed timer. */
   private void wait(TimerRowChange change) {
     Fact row = new Fact(change.timer(), change.row());
     Timer gone = standing.remove(row);

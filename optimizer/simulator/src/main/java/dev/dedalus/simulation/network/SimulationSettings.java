@@ -28,19 +28,19 @@ public record SimulationSettings(
     this(seed, maxEvents, timerFirings, rowFirings, rowFirings > 0, steps, SimulatedClocks.STOPPED);
   }
 
-  /** 10,000,000 events, 3 firings, and the language's functions and limits. */
+  /** Returns settings with 10,000,000 events, 3 firings, and the standard functions and limits. */
   public static SimulationSettings of(long seed) {
     return new SimulationSettings(seed, 10_000_000, 3, 3, StepSettings.STANDARD);
   }
 
-  /** The same with another bound on events. */
+  /** Returns a copy with another limit on events. */
   public SimulationSettings withMaxEvents(long events) {
     Copy copy = new Copy();
     copy.maxEvents = events;
     return copy.build();
   }
 
-  /** The same with keyed timers that never fire. */
+  /** Returns a copy in which keyed timers never fire. */
   public SimulationSettings withoutWaiting() {
     Copy copy = new Copy();
     copy.rowFirings = 0;
@@ -48,7 +48,7 @@ public record SimulationSettings(
     return copy.build();
   }
 
-  /** The same with another number of firings. */
+  /** Returns a copy with another number of firings. */
   public SimulationSettings withTimerFirings(int firings) {
     Copy copy = new Copy();
     copy.timerFirings = firings;
@@ -57,7 +57,9 @@ public record SimulationSettings(
     return copy.build();
   }
 
-  /** The same with timers that fire only when they are armed, so that the caller controls time. */
+  /**
+   * Returns a copy in which timers fire only when they are armed, so that the caller controls time.
+   */
   public SimulationSettings withManualTimers() {
     Copy copy = new Copy();
     copy.timerFirings = 0;
@@ -66,7 +68,7 @@ public record SimulationSettings(
     return copy.build();
   }
 
-  /** The same with a fixed budget for each step, however many arrivals it has. */
+  /** Returns a copy with a fixed budget for each step, however many arrivals it has. */
   public SimulationSettings withFixedBudget(long heapBytes) {
     StepSettings fixed = steps.withLimits(steps.limits().asFixedBudget().withHeapBytes(heapBytes));
     Copy copy = new Copy();
@@ -74,14 +76,14 @@ public record SimulationSettings(
     return copy.build();
   }
 
-  /** The same with other clocks. By default they are {@link SimulatedClocks#STOPPED}. */
+  /** Returns a copy with other clocks. By default they are {@link SimulatedClocks#STOPPED}. */
   public SimulationSettings withClocks(SimulatedClocks other) {
     Copy copy = new Copy();
     copy.clocks = other;
     return copy.build();
   }
 
-  /** The same for one shard, which has its own seed. */
+  /** Returns a copy for one shard, which has its own seed. */
   SimulationSettings forShard(Shard shard, long shardSeed) {
     Copy copy = new Copy();
     copy.seed = shardSeed;

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What is on its way to a simulated node, and which of it a step takes. */
+/** The messages in flight to a simulated node. */
 final class WaitingMessages {
   private final Choices random;
   private List<InFlight> waiting = new ArrayList<>();
@@ -40,7 +40,7 @@ final class WaitingMessages {
     return take(each -> true);
   }
 
-  /** Takes about half of what a node has sent. */
+  /** Takes about half of the messages from one node. */
   List<Message> someOf(NodeValue sender) {
     return take(each -> sender.equals(each.sender()) && random.nextBoolean());
   }
@@ -61,7 +61,7 @@ final class WaitingMessages {
     };
   }
 
-  /** Takes all of the sender that has waited longest; something waits. */
+  /** Takes all messages from the sender of the oldest one. There must be a message. */
   List<Message> ofFirstSender() {
     NodeValue sender = waiting.getFirst().sender();
     return take(each -> Objects.equals(each.sender(), sender));

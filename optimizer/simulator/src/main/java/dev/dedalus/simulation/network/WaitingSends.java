@@ -6,21 +6,21 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** What the steps of a node at an acknowledged gate send, until it may leave. */
+/** The messages that an acknowledged gate holds back for one node. */
 final class WaitingSends {
   private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-  /** What waits for the first batches, so many of them; numbers do not fall. */
+  /** Messages that wait for a number of batches. These numbers never fall. */
   private record Waiting(long batches, List<Message> sends) {}
 
-  /** What a step sends waits until so many batches have been acknowledged. */
+  /** Holds the messages of a step until this many batches are acknowledged. */
   void add(long batches, List<Message> sends) {
     if (!sends.isEmpty()) {
       waiting.add(new Waiting(batches, sends));
     }
   }
 
-  /** What may leave once so many batches have been acknowledged, in order. */
+  /** Removes and returns the messages that this many acknowledged batches release, in order. */
   List<Message> upTo(long batches) {
     List<Message> leaving = new ArrayList<>();
     while (!waiting.isEmpty() && waiting.getFirst().batches() <= batches) {

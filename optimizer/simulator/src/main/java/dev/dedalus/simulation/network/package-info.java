@@ -3,8 +3,9 @@
  * reordering, message loss and crashes.
  *
  * <p>Start at {@link SimulatedNetwork}, whose nodes run the reference evaluator. The cost model
- * ({@code cost}) and the tests of programs ({@code testing}) use the simulation. {@link
- * ShardedNetwork} runs one such simulation for each shard, and so defines {@code sharded by}.
+ * ({@code cost}) lets it run by itself, and an {@code Execution} chooses each event through {@link
+ * ManualScheduling}. {@link ShardedNetwork} runs one such simulation for each shard, and so defines
+ * {@code sharded by}.
  */
 @NullMarked
 package dev.dedalus.simulation.network;

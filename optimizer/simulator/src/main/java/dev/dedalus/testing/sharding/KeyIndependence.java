@@ -5,7 +5,7 @@ import dev.dedalus.function.FunctionException;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RejectReply;
-import dev.dedalus.simulation.network.StepFunctionCache;
+import dev.dedalus.simulation.CompiledPlacement;
 import dev.dedalus.testing.sharding.SequentialRun.Timing;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class KeyIndependence {
   private static final int[] PAUSE_ROUNDS = {0, 1, 3, 0, 0, 0, 0, 0, 0, 2, 40};
 
   private final CheckedProgram program;
-  private final StepFunctionCache functions;
+  private final CompiledPlacement compiled;
   private final StepBudget budget;
 
   /** Reply columns that have turned out to vary even without shards. */
@@ -59,7 +59,7 @@ public final class KeyIndependence {
 
   private KeyIndependence(CheckedProgram program, long stepsMax) {
     this.program = program.logged();
-    this.functions = new StepFunctionCache(Placement.asWritten(this.program));
+    this.compiled = new CompiledPlacement(Placement.asWritten(this.program));
     this.budget = new StepBudget(stepsMax);
   }
 
@@ -150,7 +150,7 @@ public final class KeyIndependence {
   }
 
   private List<Exchange> run(Scenario scenario, boolean sharded, Timing timing) {
-    return SequentialRun.run(functions, budget, scenario, sharded, timing);
+    return SequentialRun.run(compiled, budget, scenario, sharded, timing);
   }
 
   private boolean endsDifferently(Comparison comparison) {

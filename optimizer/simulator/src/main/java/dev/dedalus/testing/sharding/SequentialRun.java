@@ -1,27 +1,29 @@
 package dev.dedalus.testing.sharding;
 
-import dev.dedalus.evaluate.Message;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
-import dev.dedalus.simulation.network.ShardedNetwork;
-import dev.dedalus.simulation.network.SimulatedNetwork;
-import dev.dedalus.simulation.network.SimulationSettings;
-import dev.dedalus.simulation.network.StepFunctionCache;
-import dev.dedalus.value.Fact;
-import dev.dedalus.value.Type;
+import dev.dedalus.simulation.Call;
+import dev.dedalus.simulation.CompiledPlacement;
+import dev.dedalus.simulation.Execution;
+import dev.dedalus.simulation.ExecutionListener;
+import dev.dedalus.simulation.History;
+import dev.dedalus.simulation.ReplyValues;
+import dev.dedalus.simulation.RequestGenerator;
+import dev.dedalus.simulation.RoundScheduler;
+import dev.dedalus.simulation.TimerPeriods;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
-import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
- * One run of a scenario without faults. One client sends each request when the previous one is
+ * Schedules a scenario without faults. One client sends each request when the previous one is
  * answered and the network is quiet. Time passes only in rounds, in which every timer fires once.
  */
 final class SequentialRun {
@@ -33,16 +35,17 @@ final class SequentialRun {
   private static final int START_ROUNDS_MAX = 40;
   private static final int REPLY_ROUNDS_MAX = 12;
 
-  /** The rounds after which a {@code to any} request goes to the next instance, as in a router. */
+  /** The rounds after which a {@code to any} request is sent again, to the next instance. */
   private static final int RETRY_ROUNDS = 4;
 
   private final CheckedProgram program;
-  private final StepBudget budget;
   private final Timing timing;
   private final SplittableRandom random;
-  private final ShardedNetwork network;
+  private final Execution execution;
+  private final RoundScheduler rounds;
   private final List<Exchange> exchanges = new ArrayList<>();
-  private final Map<KeyColumn, Value> latestReplies = new HashMap<>();
+  private final List<Call> calls = new ArrayList<>();
+  private final Map<Value, ReplyValues> repliesByKey = new HashMap<>();
 
   /**
    * The schedule of a run.
@@ -55,15 +58,15 @@ final class SequentialRun {
     static final Timing FIXED = new Timing(0, 0);
   }
 
-  private record KeyColumn(Value key, Relation.Column column) {}
-
-  private SequentialRun(StepFunctionCache functions, StepBudget budget, int count, Timing timing) {
-    this.program = functions.placement().program();
-    this.budget = budget;
+  private SequentialRun(CompiledPlacement compiled, StepBudget budget, int count, Timing timing) {
+    this.program = compiled.program();
     this.timing = timing;
     this.random = new SplittableRandom(timing.seed());
-    SimulationSettings settings = SimulationSettings.of(random.nextLong()).withManualTimers();
-    this.network = new ShardedNetwork(functions, count, settings);
+    this.execution =
+        new Execution(compiled, count, 0, TimerPeriods.DECLARED, ExecutionListener.NONE);
+    RoundScheduler.Order order =
+        timing.seed() == 0 ? RoundScheduler.Order.IN_TURNS : RoundScheduler.Order.RANDOM;
+    this.rounds = new RoundScheduler(execution, random, order, 0, budget::spend);
   }
 
   /**
@@ -74,84 +77,79 @@ final class SequentialRun {
    * @throws StepBudget.ExhaustedException if the budget is used up
    */
   static List<Exchange> run(
-      StepFunctionCache functions,
+      CompiledPlacement compiled,
       StepBudget budget,
       Scenario scenario,
       boolean sharded,
       Timing timing) {
     SequentialRun run =
-        new SequentialRun(functions, budget, sharded ? scenario.initialCount() : 1, timing);
+        new SequentialRun(compiled, budget, sharded ? scenario.initialCount() : 1, timing);
     run.awaitReadiness();
     run.rounds(timing.pauseRounds());
     for (int event = 0; event < scenario.events().size(); event++) {
       switch (scenario.events().get(event)) {
         case Scenario.Call call -> run.call(event, call);
         case Scenario.Split split -> {
-          run.network.split(sharded ? split.count() : 1);
+          run.execution.split(sharded ? split.count() : 1);
           run.awaitReadiness();
         }
       }
       run.rounds(timing.pauseRounds());
     }
-    List<Exchange> result = new ArrayList<>();
-    for (Exchange exchange : run.exchanges) {
-      result.add(exchange.withReply(run.reply(exchange.call().request(), result.size() + 1)));
-    }
-    return result;
+    return IntStream.range(0, run.calls.size())
+        .mapToObj(i ->
+            run.exchanges.get(i).withReply(run.calls.get(i).reply().map(History::withoutClient)))
+        .toList();
   }
 
   private void awaitReadiness() {
-    drain();
-    rounds(START_ROUNDS_MIN);
-    for (int round = START_ROUNDS_MIN; round < START_ROUNDS_MAX && !isReady(); round++) {
-      rounds(1);
+    rounds.drain();
+    for (int round = 0;
+        round < START_ROUNDS_MIN || (round < START_ROUNDS_MAX && !execution.isReady());
+        round++) {
+      rounds.round();
     }
   }
 
-  private boolean isReady() {
-    return network.networks().stream().allMatch(SimulatedNetwork::isReady);
-  }
-
-  private void call(int event, Scenario.Call call) {
-    Request request = call.request();
-    int id = exchanges.size() + 1;
-    Exchange exchange = fillIn(event, call, id);
-    exchanges.add(exchange);
-    List<NodeValue> instances = program.component(request.component()).nodes();
-    int instance = timing.seed() == 0 ? 0 : random.nextInt(instances.size());
-    for (int round = 0; round < REPLY_ROUNDS_MAX; round++) {
-      if (request.target() == Request.Target.ANY && round % RETRY_ROUNDS == 0) {
-        NodeValue target = instances.get(instance++ % instances.size());
-        network.submit(CLIENT, request.relation(), exchange.columns(), target);
-      } else if (round == 0) {
-        network.submit(CLIENT, request.relation(), exchange.columns());
+  private void call(int event, Scenario.Call planned) {
+    Request request = planned.request();
+    ReplyValues known = repliesByKey.computeIfAbsent(planned.key(), _ -> new ReplyValues(program));
+    exchanges.add(fillIn(event, planned, known));
+    Call call =
+        execution
+            .history()
+            .call(
+                History.withClient(request.relation(), CLIENT, exchanges.getLast().columns()),
+                Optional.empty());
+    calls.add(call);
+    int instance =
+        timing.seed() == 0 ? 0 : random.nextInt(program.component(request.component()).instances());
+    for (int round = 0; round == 0 || (round < REPLY_ROUNDS_MAX && call.isOpen()); round++) {
+      if (round == 0 || (request.target() == Request.Target.ANY && round % RETRY_ROUNDS == 0)) {
+        execution.history().send(call, instance++);
+        rounds.drain();
       } else {
-        network.armAll();
-      }
-      drain();
-      Optional<Fact> reply = reply(request, id);
-      if (request.replies().isEmpty() || reply.isPresent()) {
-        reply.ifPresent(first -> remember(call.key(), first));
-        return;
+        rounds.round();
       }
     }
+    call.reply().ifPresent(known::add);
   }
 
-  private Exchange fillIn(int event, Scenario.Call call, int id) {
+  private Exchange fillIn(int event, Scenario.Call call, ReplyValues known) {
     String request = call.request().relation();
     List<Relation.Column> declared = program.global(request).columns();
     int keyColumn = program.sharding().requestKey(request).orElseThrow();
     List<Value> columns = new ArrayList<>();
     List<Value> literals = new ArrayList<>();
     for (int index = 1; index < declared.size(); index++) {
-      Relation.Column column = declared.get(index);
-      Value echo = call.echoes() ? latestReplies.get(new KeyColumn(call.key(), column)) : null;
+      Optional<Value> echo =
+          known.echo(call.request(), declared.get(index)).filter(_ -> call.echoes());
       if (index == keyColumn) {
         columns.add(call.key());
-      } else if (isAutomatic(column)) {
-        columns.add(Value.of(id));
-      } else if (echo != null) {
-        columns.add(call.request().fitted(column.name(), echo));
+      } else if (RequestGenerator.isAutomatic(declared.get(index))) {
+        columns.add(Value.of(calls.size() + 1));
+      } else if (echo.isPresent()) {
+        columns.add(echo.get());
       } else {
         columns.add(call.columns().get(index - 1));
         literals.add(columns.getLast());
@@ -160,41 +158,9 @@ final class SequentialRun {
     return new Exchange(event, call, columns, literals, Optional.empty());
   }
 
-  private static boolean isAutomatic(Relation.Column column) {
-    return column.type() == Type.Basic.INT
-        && (column.name().equals("id") || column.name().equals("low"));
-  }
-
-  private void remember(Value key, Fact reply) {
-    List<Relation.Column> declared = program.global(reply.relation()).columns();
-    for (int index = 0; index < declared.size(); index++) {
-      latestReplies.put(new KeyColumn(key, declared.get(index)), reply.row().get(index));
-    }
-  }
-
-  private Optional<Fact> reply(Request request, int id) {
-    return network.replies().stream()
-        .filter(reply -> reply.location().equals(CLIENT))
-        .filter(reply -> request.replies().contains(reply.relation()))
-        .filter(reply -> idOf(reply).equals(Value.of(id)))
-        .findFirst()
-        .map(reply -> new Fact(reply.relation(), reply.row()));
-  }
-
-  private Value idOf(Message reply) {
-    return reply.row().get(ShardedNetwork.idColumn(program.global(reply.relation())).orElseThrow());
-  }
-
   private void rounds(int count) {
     for (int round = 0; round < count; round++) {
-      network.armAll();
-      drain();
-    }
-  }
-
-  private void drain() {
-    for (SimulatedNetwork shard : network.networks()) {
-      var _ = timing.seed() == 0 ? shard.runInTurns(budget::spend) : shard.run(budget::spend);
+      rounds.round();
     }
   }
 }

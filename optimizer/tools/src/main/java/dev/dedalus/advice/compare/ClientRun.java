@@ -1,6 +1,5 @@
 package dev.dedalus.advice.compare;
 
-import dev.dedalus.advice.compare.Workload.Call;
 import dev.dedalus.advice.compare.Workload.Fault;
 import dev.dedalus.advice.compare.Workload.Round;
 import dev.dedalus.evaluate.Message;
@@ -8,16 +7,16 @@ import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.Request;
-import dev.dedalus.simulation.network.ShardedNetwork;
-import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.Call;
+import dev.dedalus.simulation.Execution;
+import dev.dedalus.simulation.History;
+import dev.dedalus.simulation.ReplyValues;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
-import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Sends a workload to a program, retries as a router does, and records the {@link Outcome}. */
+/** Schedules the calls of a workload and their retries, and records the {@link Outcome}. */
 final class ClientRun {
   static final long RETRY_MILLIS = 1_000;
 
@@ -41,17 +40,19 @@ final class ClientRun {
 
   private final Simulator simulator;
   private final CheckedProgram program;
-  private final TimedNetwork time;
+  private final LockstepScheduler scheduler;
+  private final Execution execution;
   private final Map<Integer, Fact> requests = new TreeMap<>();
   private final List<Map<Integer, Fact>> replies = new ArrayList<>();
-  private final List<Call> open = new ArrayList<>();
-  private final Set<Message> notifications = new LinkedHashSet<>();
-  private int collected;
+
+  /** The calls whose replies are not recorded yet, by their numbers. */
+  private final Map<Integer, Call> open = new HashMap<>();
 
   private ClientRun(Simulator simulator, Schedule schedule) {
     this.simulator = simulator;
     this.program = simulator.program();
-    this.time = new TimedNetwork(simulator, schedule);
+    this.scheduler = new LockstepScheduler(simulator, schedule);
+    this.execution = scheduler.execution();
   }
 
   static Outcome run(Simulator simulator, Workload workload, Schedule schedule) {
@@ -68,46 +69,44 @@ final class ClientRun {
           Set.of(),
           Set.of(),
           Optional.of(String.valueOf(failed.getMessage())),
-          TimedNetwork.STEPS_MAX / 2);
+          LockstepScheduler.STEPS_MAX / 2);
     }
   }
 
   private Outcome run(Workload workload, Schedule schedule) {
-    await(
-        START_MILLIS_MAX,
-        () -> time.network().networks().stream().allMatch(SimulatedNetwork::isReady));
+    await(START_MILLIS_MAX, execution::isReady);
     for (int round = 0; round < workload.rounds().size(); round++) {
       play(workload.rounds().get(round), schedule.rounds().get(round));
     }
     boolean settles = workload.isFaultFree();
-    sleepUntil(time.nowMillis() + (settles ? SETTLE_MILLIS : 0));
+    sleepUntil(execution.nowMillis() + (settles ? SETTLE_MILLIS : 0));
     return new Outcome(
         requests,
         replies,
         open.size(),
-        settles ? notifications : Set.of(),
+        settles ? notifications() : Set.of(),
         settles ? data() : Set.of(),
         Optional.empty(),
-        time.steps());
+        (int) execution.steps());
   }
 
   private void play(Round round, Schedule.Timing timing) {
     round.calls().forEach(call -> requests.put(call.number(), filledIn(call)));
     replies.add(new TreeMap<>());
-    sleepUntil(time.nowMillis() + round.pauseMillis());
-    time.startRound(timing, round.fault() == Fault.DELAY);
+    sleepUntil(execution.nowMillis() + round.pauseMillis());
+    scheduler.startRound(timing, round.fault() == Fault.DELAY);
     start(round, timing);
-    BooleanSupplier answered = () -> Collections.disjoint(open, round.calls());
+    BooleanSupplier answered = () -> round.calls().stream().noneMatch(this::isOpen);
     for (int attempt = 1; attempt <= RETRIES_MAX; attempt++) {
-      await(time.nowMillis() + RETRY_MILLIS, answered);
-      for (Call call : round.calls().stream().filter(open::contains).toList()) {
-        time.startRound(timing, false);
+      await(execution.nowMillis() + RETRY_MILLIS, answered);
+      for (Workload.Call call : round.calls().stream().filter(this::isOpen).toList()) {
+        scheduler.startRound(timing, false);
         send(call, timing, attempt);
       }
     }
-    await(time.nowMillis() + 3 * simulator.periodsMillis().getLast(), answered);
+    await(execution.nowMillis() + 3 * simulator.periodsMillis().getLast(), answered);
     if (!round.calls().stream().allMatch(this::expectsReply)) {
-      sleepUntil(time.nowMillis() + SETTLE_MILLIS);
+      sleepUntil(execution.nowMillis() + SETTLE_MILLIS);
     }
   }
 
@@ -117,52 +116,63 @@ final class ClientRun {
     List<Event> events = new ArrayList<>();
     if (round.fault() == Fault.RESTART || round.fault() == Fault.CRASH) {
       events.add(
-          new Event(round.fault() == Fault.CRASH ? timing.crashMillis() : 0, time::restartNodes));
+          new Event(
+              round.fault() == Fault.CRASH ? timing.crashMillis() : 0, scheduler::restartNodes));
     }
     round
         .calls()
         .forEach(
             call -> events.add(new Event(timing.startMillis(call), () -> send(call, timing, 0))));
     events.sort(Comparator.comparingLong(Event::offsetMillis));
-    long startMillis = time.nowMillis();
+    long startMillis = execution.nowMillis();
     for (Event event : events) {
       sleepUntil(startMillis + event.offsetMillis());
       event.action().run();
     }
   }
 
-  private boolean expectsReply(Call call) {
+  private boolean isOpen(Workload.Call call) {
+    return open.containsKey(call.number());
+  }
+
+  private boolean expectsReply(Workload.Call call) {
     return !program.request(call.request()).replies().isEmpty();
   }
 
-  private Fact filledIn(Call call) {
+  private Fact filledIn(Workload.Call call) {
+    ReplyValues known = new ReplyValues(program);
+    replies.forEach(round ->
+        round
+            .values()
+            .forEach(reply ->
+                known.add(
+                    History.withClient(reply.relation(), call.session(), reply.row().values()))));
     List<Value> columns = new ArrayList<>(call.columns());
     List<Relation.Column> fields = program.global(call.request()).columns();
     for (int index = 1; call.echoes() && index < fields.size(); index++) {
-      Relation.Column field = fields.get(index);
-      for (Fact reply : replies.stream().flatMap(round -> round.values().stream()).toList()) {
-        int column = program.global(reply.relation()).columns().indexOf(field);
-        if (column >= 0 && !Request.AUTOMATIC_COLUMNS.contains(field.name())) {
-          columns.set(
-              index - 1,
-              program.request(call.request()).fitted(field.name(), reply.row().get(column)));
-        }
-      }
+      columns.set(
+          index - 1,
+          known
+              .echo(program.request(call.request()), fields.get(index))
+              .orElse(columns.get(index - 1)));
     }
     return new Fact(call.request(), Row.of(columns));
   }
 
-  private void send(Call call, Schedule.Timing timing, int attempt) {
-    if (attempt == 0 && expectsReply(call)) {
-      open.add(call);
-    }
-    Request request = program.request(call.request());
-    List<Value> columns = Objects.requireNonNull(requests.get(call.number())).row().values();
-    List<NodeValue> targets = program.component(request.component()).nodes();
-    if (request.target() == Request.Target.ANY) {
-      targets = List.of(targets.get(timing.instance(call, attempt, targets.size())));
-    }
-    targets.forEach(node -> time.network().submit(call.session(), call.request(), columns, node));
+  private void send(Workload.Call planned, Schedule.Timing timing, int attempt) {
+    List<Value> columns = Objects.requireNonNull(requests.get(planned.number())).row().values();
+    Call call =
+        open.computeIfAbsent(
+            planned.number(),
+            _ ->
+                execution
+                    .history()
+                    .call(
+                        History.withClient(planned.request(), planned.session(), columns),
+                        Optional.empty()));
+    int instances = program.component(program.request(planned.request()).component()).instances();
+    execution.history().send(call, timing.instance(planned, attempt, instances));
+    recordReplies();
   }
 
   private void sleepUntil(long limitMillis) {
@@ -170,29 +180,25 @@ final class ClientRun {
   }
 
   private void await(long limitMillis, BooleanSupplier done) {
-    while (time.nowMillis() < limitMillis && !done.getAsBoolean()) {
-      time.advance(limitMillis);
-      List<Message> all = time.network().replies();
-      all.subList(collected, all.size()).forEach(this::receive);
-      collected = all.size();
+    while (execution.nowMillis() < limitMillis && !done.getAsBoolean()) {
+      scheduler.advance(limitMillis);
+      recordReplies();
     }
   }
 
-  private void receive(Message reply) {
-    if (program.requests().stream().noneMatch(each -> each.replies().contains(reply.relation()))) {
-      notifications.add(reply);
-      return;
-    }
-    Value id =
-        reply.row().get(ShardedNetwork.idColumn(program.global(reply.relation())).orElseThrow());
-    for (Call call : List.copyOf(open)) {
-      if (call.session().equals(reply.location())
-          && id.equals(Value.of(call.id()))
-          && program.request(call.request()).replies().contains(reply.relation())) {
-        open.remove(call);
-        replies.getLast().put(call.number(), new Fact(reply.relation(), reply.row()));
-      }
-    }
+  private void recordReplies() {
+    open.forEach((number, call) ->
+        call.reply()
+            .ifPresent(reply -> replies.getLast().put(number, History.withoutClient(reply))));
+    open.values().removeIf(call -> !call.isOpen());
+  }
+
+  private Set<Message> notifications() {
+    return execution.network().replies().stream()
+        .filter(reply ->
+            program.requests().stream()
+                .noneMatch(each -> each.replies().contains(reply.relation())))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   private Set<Outcome.StoredRow> data() {
@@ -200,7 +206,8 @@ final class ClientRun {
         requests.values().stream()
             .flatMap(each -> texts(each.row().values()))
             .collect(Collectors.toSet());
-    return time.retainedRows()
+    return execution.processes().stream()
+        .flatMap(process -> process.scheduling().state().facts().stream())
         .map(fact ->
             new Outcome.StoredRow(
                 fact.relation(),

@@ -33,7 +33,7 @@ record Outcome(
   record StoredRow(String table, Set<Value> values) {}
 
   boolean isCutOff() {
-    return steps >= TimedNetwork.STEPS_MAX;
+    return steps >= LockstepScheduler.STEPS_MAX;
   }
 
   /** Returns the number of initial rounds in which another run has the same replies. */

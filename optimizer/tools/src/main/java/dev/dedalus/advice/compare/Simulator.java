@@ -4,21 +4,15 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.TermTree;
-import dev.dedalus.simulation.network.StepFunctionCache;
+import dev.dedalus.simulation.CompiledPlacement;
+import dev.dedalus.simulation.RequestGenerator;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Term;
-import dev.dedalus.testing.sharding.SimpleValues;
 import dev.dedalus.value.Value;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,9 +24,9 @@ final class Simulator {
   private static final int SHARDS_MAX = 16;
 
   private final CheckedProgram program;
-  private final StepFunctionCache functions;
+  private final CompiledPlacement compiled;
   private final CancellationToken cancellation;
-  private final Map<String, Declaration.Timer> timers = new HashMap<>();
+
   private final List<Value> words;
   private final SequencedMap<Key, Outcome> runs = new LinkedHashMap<>();
 
@@ -40,14 +34,8 @@ final class Simulator {
 
   Simulator(CheckedProgram program, CancellationToken cancellation) {
     this.program = program;
-    this.functions = new StepFunctionCache(Placement.asWritten(program));
+    this.compiled = new CompiledPlacement(Placement.asWritten(program));
     this.cancellation = cancellation;
-    for (Component component : program.components()) {
-      program
-          .source()
-          .statements(component.name(), Declaration.Timer.class)
-          .forEach(timer -> timers.put(component.name() + "." + timer.name(), timer));
-    }
     this.words =
         program.components().stream()
             .flatMap(component -> component.rules().stream())
@@ -71,8 +59,8 @@ final class Simulator {
     return program;
   }
 
-  StepFunctionCache functions() {
-    return functions;
+  CompiledPlacement compiled() {
+    return compiled;
   }
 
   /** Returns the strings that the bodies of rules mention, such as the names of operations. */
@@ -80,15 +68,11 @@ final class Simulator {
     return words;
   }
 
-  Declaration.Timer timer(String component, String name) {
-    return Objects.requireNonNull(timers.get(component + "." + name));
-  }
-
   /** Returns the periods of the timers and of the clients' retries, in ascending order. */
   List<Long> periodsMillis() {
     return Stream.concat(
             Stream.of(ClientRun.RETRY_MILLIS),
-            timers.values().stream().map(Declaration.Timer::periodMillis))
+            compiled.timers().map(Declaration.Timer::periodMillis))
         .distinct()
         .sorted()
         .toList();
@@ -104,14 +88,11 @@ final class Simulator {
 
   /** Returns the least number of shards that separates the two most frequent keys. */
   int shards() {
-    Request request = program.requests().getFirst();
-    OptionalInt position = program.sharding().requestKey(request.relation());
-    if (position.isEmpty()) {
+    if (!program.sharding().isDeclared()) {
       return 1;
     }
-    Relation.Column key = program.global(request.relation()).columns().get(position.getAsInt());
-    Value first = request.fitted(key.name(), SimpleValues.nth(program, key.type(), 0));
-    Value second = request.fitted(key.name(), SimpleValues.nth(program, key.type(), 1));
+    Value first = RequestGenerator.nthKey(program, 0);
+    Value second = RequestGenerator.nthKey(program, 1);
     int count = 2;
     while (count < SHARDS_MAX && Shard.ofKey(first, count).owns(second)) {
       count *= 2;

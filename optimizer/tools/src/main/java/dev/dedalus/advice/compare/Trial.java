@@ -86,7 +86,7 @@ final class Trial {
     Outcome after = search.runEdited(workload, schedule);
     sampleSteps += after.steps();
     if (after.isCutOff()) {
-      doubt = Optional.of("a run did not finish within " + TimedNetwork.STEPS_MAX + " steps");
+      doubt = Optional.of("a run did not finish within " + LockstepScheduler.STEPS_MAX + " steps");
       return Optional.empty();
     }
     count(workload, after);

@@ -4,21 +4,13 @@ import dev.dedalus.advice.compare.Workload.Call;
 import dev.dedalus.advice.compare.Workload.Fault;
 import dev.dedalus.advice.compare.Workload.Round;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
-import dev.dedalus.testing.sharding.SimpleValues;
-import dev.dedalus.value.Type;
-import dev.dedalus.value.Value;
+import dev.dedalus.simulation.RequestGenerator;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 
-/**
- * Generates one workload from the types of a program's requests. All fields of a type share a few
- * values, and all clients use the same ids, so that unrelated things collide.
- */
+/** Generates one workload. All clients use the same ids, so that unrelated requests collide. */
 final class WorkloadGenerator {
   private static final int CLIENTS = 3;
 
@@ -30,7 +22,7 @@ final class WorkloadGenerator {
   private final Simulator original;
   private final CheckedProgram program;
   private final SplittableRandom random;
-  private final Map<String, Integer> valueCounts = new HashMap<>();
+  private final RequestGenerator requests;
   private final int[] lastIds = new int[CLIENTS];
   private final List<Round> rounds = new ArrayList<>();
   private final List<Request> unused = new ArrayList<>();
@@ -53,6 +45,9 @@ final class WorkloadGenerator {
     this.original = original;
     this.program = original.program();
     this.random = new SplittableRandom(number);
+    this.requests =
+        new RequestGenerator(
+            program, random, new RequestGenerator.Pools(List.of(), RARE_INTS, 1, original.words()));
   }
 
   /** Returns the workload with this number. Later ones are longer. */
@@ -79,7 +74,10 @@ final class WorkloadGenerator {
       }
       case PAUSE -> {
         sequential(2);
-        round(any(original.periodsMillis()) * any(List.of(6, 12, 30, 30)) / 10, Fault.NONE, 1);
+        round(
+            requests.any(original.periodsMillis()) * requests.any(List.of(6, 12, 30, 30)) / 10,
+            Fault.NONE,
+            1);
       }
     }
     sequential(length);
@@ -115,7 +113,9 @@ final class WorkloadGenerator {
     Call first = call(request, 0, id, id, false);
     int otherId = ++lastIds[1];
     Call between = call(nextRequest(), 1, otherId, otherId, false);
-    valueCounts.replaceAll((_, count) -> withOtherFields ? count + 2 : count);
+    if (withOtherFields) {
+      requests.widen();
+    }
     Call second =
         withOtherFields
             ? call(request, 0, id, id, false)
@@ -130,35 +130,11 @@ final class WorkloadGenerator {
     if (unused.isEmpty()) {
       unused.addAll(program.requests());
     }
-    return random.nextBoolean() ? unused.removeFirst() : any(program.requests());
+    return random.nextBoolean() ? unused.removeFirst() : requests.any(program.requests());
   }
 
   private Call call(Request request, int client, int id, int low, boolean echoes) {
-    List<Value> columns = new ArrayList<>();
-    List<Relation.Column> declared = program.global(request.relation()).columns();
-    for (Relation.Column column : declared.subList(1, declared.size())) {
-      columns.add(
-          column.type() == Type.Basic.INT && Request.AUTOMATIC_COLUMNS.contains(column.name())
-              ? Value.of(column.name().equals("id") ? id : low)
-              : request.fitted(column.name(), value(column)));
-    }
-    return new Call(calls++, client, id, request.relation(), columns, echoes);
-  }
-
-  private Value value(Relation.Column column) {
-    if (column.type() == Type.Basic.INT && random.nextInt(4) == 0) {
-      return Value.of(any(RARE_INTS));
-    }
-    if (column.type() == Type.Basic.STRING
-        && !original.words().isEmpty()
-        && random.nextInt(4) == 0) {
-      return any(original.words());
-    }
-    int count = valueCounts.computeIfAbsent(column.name(), _ -> any(List.of(1, 2, 2, 2, 4)));
-    return SimpleValues.nth(program, column.type(), random.nextInt(count));
-  }
-
-  private <T> T any(List<T> choices) {
-    return choices.get(random.nextInt(choices.size()));
+    return new Call(
+        calls++, client, id, request.relation(), requests.columns(request, id, low), echoes);
   }
 }

@@ -1,4 +1,4 @@
-package dev.dedalus.testing;
+package dev.dedalus.simulation;
 
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -7,18 +7,18 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.List;
 
 /** 64-bit hashes of values and states. The hash of a set is the sum of its elements' hashes. */
-final class Fingerprint {
+public final class Fingerprint {
   private Fingerprint() {}
 
   /** Combines two hashes; their order matters. */
-  static long mix(long first, long second) {
+  public static long mix(long first, long second) {
     long mixed = (first ^ (first >>> 29)) * 0xD6E8FEB86659FD93L + second + 0x9E3779B97F4A7C15L;
     mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
     mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
     return mixed ^ (mixed >>> 31);
   }
 
-  static long of(String relation, Row row) {
+  public static long of(String relation, Row row) {
     long hash = relation.hashCode();
     for (int i = 0; i < row.arity(); i++) {
       hash = mix(hash, of(row.get(i)));
@@ -26,7 +26,7 @@ final class Fingerprint {
     return mix(hash, row.arity());
   }
 
-  static long of(String text) {
+  public static long of(String text) {
     long hash = text.length();
     for (int i = 0; i < text.length(); i++) {
       hash = mix(hash, text.charAt(i));
@@ -34,7 +34,7 @@ final class Fingerprint {
     return hash;
   }
 
-  static long of(Value value) {
+  public static long of(Value value) {
     return switch (value) {
       case Value.IntValue number -> number.value();
       case Value.BoolValue truth -> truth.value() ? 1 : 0;

@@ -1,12 +1,13 @@
-package dev.dedalus.testing;
+package dev.dedalus.simulation;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.linearizability.LinearizationSearch;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ObservedRelations;
-import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.simulation.network.ShardedNetwork;
+import dev.dedalus.simulation.network.SimulatedNetwork;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -22,88 +23,122 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** The requests and replies of one run, in order. Moments count these events from 1. */
-final class History {
-  private final TestSetup setup;
-  private final SimulatedCluster cluster;
-  private final ActiveFaults faults;
+public final class History {
+  private final CheckedProgram program;
+  private final ShardedNetwork network;
   private final SequencedMap<Fact, Operation> operations = new LinkedHashMap<>();
 
   /** The request that a reply with this id answers. */
   private final Map<RequestId, Fact> current = new HashMap<>();
 
-  private final Map<RequestId, Integer> replyCounts = new HashMap<>();
+  private final Map<RequestId, List<Call>> calls = new HashMap<>();
   private final Map<RequestId, Set<Fact>> answers = new HashMap<>();
   private final Set<Fact> requests = new LinkedHashSet<>();
   private final Set<Fact> replies = new LinkedHashSet<>();
-  private BiPredicate<Fact, NodeValue> router = (_, _) -> false;
+  private Optional<BiConsumer<Call, NodeValue>> router = Optional.empty();
+  private boolean recordsReusedIds;
   private int heard;
   private long moment;
 
   /** A session and an id, which a request shares with its retries and replies. */
-  record RequestId(Value client, Value id) {}
+  public record RequestId(Value client, Value id) {}
 
   /**
    * A request and its first reply.
    *
    * @param request with the client as its first column, like the reply
    */
-  record Operation(RequestId id, Fact request, long start, long end, Optional<Fact> reply)
+  public record Operation(RequestId id, Fact request, long start, long end, Optional<Fact> reply)
       implements LinearizationSearch.Interval {}
 
-  History(TestSetup setup, SimulatedCluster cluster, ActiveFaults faults) {
-    this.setup = setup;
-    this.cluster = cluster;
-    this.faults = faults;
+  History(CheckedProgram program, ShardedNetwork network) {
+    this.program = program;
+    this.network = network;
+  }
+
+  /**
+   * Makes a different request with a used id an operation too, for a model that may have to reject
+   * it.
+   */
+  public void recordReusedIds() {
+    recordsReusedIds = true;
   }
 
   /** Returns a row with the client as its first column. */
-  static Fact withClient(String relation, Value client, List<Value> columns) {
+  public static Fact withClient(String relation, Value client, List<Value> columns) {
     List<Value> row = new ArrayList<>(List.of(client));
     row.addAll(columns);
     return new Fact(relation, Row.of(row));
   }
 
   /** Returns the id of a request, or empty if it has no column {@code id}. */
-  Optional<RequestId> id(Fact request) {
+  public Optional<RequestId> id(Fact request) {
     return id(request.relation(), request.row().get(0), request.row());
   }
 
   private Optional<RequestId> id(String relation, Value client, Row row) {
-    OptionalInt column = ShardedNetwork.idColumn(setup.program.global(relation));
+    OptionalInt column = ShardedNetwork.idColumn(program.global(relation));
     return column.isPresent()
         ? Optional.of(new RequestId(client, row.get(column.getAsInt())))
         : Optional.empty();
   }
 
   /**
-   * Sends a request, for the first time or again.
+   * Begins a call, without sending its request.
    *
-   * @param to the receiver, if the script names one
-   * @param target else the instance of a {@code to any} request, or the next one that is not down
+   * @param request with the client as its first column
+   * @param to the receiver of all attempts, if the client names one
    */
-  void send(Fact request, Optional<NodeValue> to, int target) {
+  public Call call(Fact request, Optional<NodeValue> to) {
+    Call call = new Call(request, to, program.request(request.relation()).replies());
+    id(request).ifPresent(id -> calls.computeIfAbsent(id, _ -> new ArrayList<>()).add(call));
+    return call;
+  }
+
+  /**
+   * Sends the request of a call, for the first time or again. Without a router, any attempt can go
+   * to any instance, which includes all that a router would do.
+   *
+   * @param target the instance of a {@code to any} request, or the next one that is not down
+   */
+  public void send(Call call, int target) {
+    Fact request = call.request();
     requests.add(request);
     id(request).ifPresent(id -> begin(id, request));
     ClientValue client = (ClientValue) request.row().get(0);
-    List<Value> columns = request.row().slice(1, request.row().arity()).values();
-    Optional<NodeValue> receiver = to.or(() -> receiver(request.relation(), target));
-    if (receiver.isPresent() && router.test(request, receiver.get())) {
-      return;
-    }
-    if (receiver.isPresent()) {
-      cluster.network().submit(client, request.relation(), columns, receiver.get());
+    Optional<NodeValue> receiver = call.to().or(() -> receiver(request, target));
+    if (receiver.isEmpty()) {
+      network.submit(client, request.relation(), columns(request));
+    } else if (router.isPresent()) {
+      router.get().accept(call, receiver.get());
     } else {
-      cluster.network().submit(client, request.relation(), columns);
+      network.submit(client, request.relation(), columns(request), receiver.get());
     }
   }
 
-  /** A different request with a used id is an operation only if the model may have to reject it. */
+  /** Returns the declared columns of a request or reply whose first column is the client. */
+  public static List<Value> columns(Fact fact) {
+    return fact.row().slice(1, fact.row().arity()).values();
+  }
+
+  /** Returns a request or reply without its first column, which is the client. */
+  public static Fact withoutClient(Fact fact) {
+    return new Fact(fact.relation(), Row.of(columns(fact)));
+  }
+
+  /** Returns the shard of a request's key. */
+  public Shard shard(Fact request) {
+    return ShardedNetwork.key(program, request.relation(), columns(request))
+        .map(key -> Shard.ofKey(key, network.shards().size()))
+        .orElse(Shard.WHOLE);
+  }
+
   private void begin(RequestId id, Fact request) {
-    if (!current.containsKey(id) || setup.comparesRejections()) {
+    if (!current.containsKey(id) || recordsReusedIds) {
       current.put(id, request);
       operations.computeIfAbsent(
           request,
@@ -113,44 +148,58 @@ final class History {
   }
 
   /** Returns the instance that gets a {@code to any} request; empty for other requests. */
-  Optional<NodeValue> receiver(String request, int target) {
-    Request declared = setup.request(request);
+  public Optional<NodeValue> receiver(Fact request, int target) {
+    Request declared = program.request(request.relation());
     if (declared.target() != Request.Target.ANY) {
       return Optional.empty();
     }
-    List<NodeValue> nodes = setup.program.component(declared.component()).nodes();
+    List<NodeValue> nodes = program.component(declared.component()).nodes();
+    SimulatedNetwork shard = network.networks().get(shard(request).index());
     return IntStream.range(0, nodes.size())
         .mapToObj(offset -> nodes.get((target % nodes.size() + offset) % nodes.size()))
-        .filter(node -> !faults.down().contains(node))
+        .filter(node -> !shard.isDown(node))
         .findFirst()
         .or(() -> Optional.of(nodes.getFirst()));
   }
 
   /** Records the replies that nodes have sent since the last call. */
-  void collectReplies() {
-    List<Message> sent = cluster.network().replies();
+  public void collectReplies() {
+    List<Message> sent = network.replies();
     for (; heard < sent.size(); heard++) {
-      add(sent.get(heard));
+      Fact reply = add(sent.get(heard));
+      if (router.isEmpty()) {
+        replyId(reply)
+            .map(calls::get)
+            .ifPresent(waiting -> waiting.forEach(call -> call.receive(reply)));
+      }
     }
   }
 
-  /** Offers each request to a router first, which returns whether it has taken it. */
-  void routeThrough(BiPredicate<Fact, NodeValue> simulated) {
-    router = simulated;
+  /**
+   * Hands all {@code to any} requests to a router. It alone answers their calls, but the history
+   * also records the replies that it drops.
+   */
+  public void routeThrough(BiConsumer<Call, NodeValue> simulated) {
+    router = Optional.of(simulated);
   }
 
-  /** Records a reply. */
-  void add(Message message) {
+  /** Records a reply, and returns it with the client as its first column. */
+  public Fact add(Message message) {
     Fact reply = withClient(message.relation(), message.location(), message.row().values());
     replies.add(reply);
-    id(message.relation(), message.location(), message.row()).ifPresent(id -> answer(id, reply));
+    replyId(reply).ifPresent(id -> answer(id, reply));
+    return reply;
+  }
+
+  private Optional<RequestId> replyId(Fact reply) {
+    return id(reply.relation(), reply.row().get(0), Row.of(columns(reply)));
   }
 
   private void answer(RequestId id, Fact reply) {
     Operation open = operations.get(current.get(id));
     if (open != null
-        && setup.request(open.request().relation()).replies().contains(reply.relation())) {
-      replyCounts.merge(id, 1, Integer::sum);
+        && program.request(open.request().relation()).replies().contains(reply.relation())) {
+
       answers.computeIfAbsent(id, _ -> new LinkedHashSet<>()).add(reply);
       if (open.reply().isEmpty()) {
         operations.put(
@@ -161,18 +210,13 @@ final class History {
   }
 
   /** Returns the request that a reply with this id answers. */
-  Optional<Fact> request(RequestId id) {
+  public Optional<Fact> request(RequestId id) {
     return Optional.ofNullable(current.get(id));
   }
 
   /** Returns the distinct replies with this id, in order. */
-  List<Fact> replies(RequestId id) {
+  public List<Fact> replies(RequestId id) {
     return List.copyOf(answers.getOrDefault(id, Set.of()));
-  }
-
-  /** Returns how many replies a request has received, including duplicates. */
-  int replyCount(Fact request) {
-    return id(request).map(id -> replyCounts.getOrDefault(id, 0)).orElse(0);
   }
 
   int replyCount() {
@@ -180,20 +224,20 @@ final class History {
   }
 
   /** Returns a number that grows whenever the rules of a test would see another history. */
-  int version() {
+  public int version() {
     return requests.size() + replies.size();
   }
 
-  List<Operation> operations() {
+  public List<Operation> operations() {
     return List.copyOf(operations.values());
   }
 
-  List<Fact> requests() {
+  public List<Fact> requests() {
     return List.copyOf(requests);
   }
 
   /** Returns the rows of {@code client::sent} and {@code client::answered} for a shard's keys. */
-  List<Fact> moments(Shard shard) {
+  public List<Fact> moments(Shard shard) {
     List<Fact> facts = new ArrayList<>();
     for (Operation operation : operations.values()) {
       if (belongs(operation.request(), shard)) {
@@ -211,13 +255,12 @@ final class History {
   }
 
   /** Returns the requests, replies and moments for a shard's keys. */
-  List<Fact> facts(Shard shard) {
+  public List<Fact> facts(Shard shard) {
     List<Fact> facts = moments(shard);
     requests.stream().filter(request -> belongs(request, shard)).forEach(facts::add);
     for (Fact reply : replies) {
-      Row columns = reply.row().slice(1, reply.row().arity());
-      Optional<Operation> answered =
-          id(reply.relation(), reply.row().get(0), columns).map(current::get).map(operations::get);
+
+      Optional<Operation> answered = replyId(reply).map(current::get).map(operations::get);
       if (answered.isEmpty() || belongs(answered.get().request(), shard)) {
         facts.add(reply);
       }
@@ -226,36 +269,13 @@ final class History {
   }
 
   private boolean belongs(Fact request, Shard shard) {
-    OptionalInt column = setup.program.sharding().requestKey(request.relation());
+    OptionalInt column = program.sharding().requestKey(request.relation());
     return column.isEmpty() || shard.owns(request.row().get(column.getAsInt()));
   }
 
-  /** Returns a row as text, with the names of clients. */
-  String show(Fact fact) {
-    Row row = fact.row();
-    return RejectReply.shown(setup.program, fact.relation())
-        + setup.clients.show(row.slice(1, row.arity()));
-  }
-
-  /** Returns a request and its reply as text, with their moments. */
-  String show(Operation operation) {
-    return "%s at moment %d, %s"
-        .formatted(
-            showRequest(operation.request()),
-            operation.start(),
-            operation
-                .reply()
-                .map(reply -> show(reply) + " at moment " + operation.end())
-                .orElse("no reply"));
-  }
-
-  /** Returns a request as a script would state it. */
-  String showRequest(Fact request) {
-    return setup.clients.show(request.row().get(0)) + ": " + show(request);
-  }
-
-  long fingerprint() {
-    List<Fact> facts = new ArrayList<>(setup.readsOrder() ? moments(Shard.WHOLE) : List.of());
+  /** Returns a hash of the requests and replies, with or without their order. */
+  public long fingerprint(boolean withOrder) {
+    List<Fact> facts = new ArrayList<>(withOrder ? moments(Shard.WHOLE) : List.of());
     facts.addAll(requests);
     facts.addAll(replies);
     long all = facts.stream().mapToLong(fact -> Fingerprint.of(fact.relation(), fact.row())).sum();

@@ -1,4 +1,4 @@
-package dev.dedalus.testing;
+package dev.dedalus.simulation;
 
 import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.placement.Shard;
@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** The clocks that the nodes of a run read. A correct clock shows the simulated time. */
-final class NodeClocks implements SimulatedClocks {
+public final class NodeClocks implements SimulatedClocks {
 
   private final LongSupplier timerMillis;
   private final Map<NodeValue, Long> offsetMillis = new HashMap<>();
@@ -31,12 +31,12 @@ final class NodeClocks implements SimulatedClocks {
   }
 
   /** Returns the time since the start of the run. */
-  long elapsedMillis() {
+  public long elapsedMillis() {
     return timerMillis.getAsLong() + skippedMillis;
   }
 
   /** Returns the wall time of a correct clock. */
-  long correctMillis() {
+  public long correctMillis() {
     return START_MILLIS + elapsedMillis();
   }
 
@@ -44,17 +44,17 @@ final class NodeClocks implements SimulatedClocks {
    * Returns the wall time of the slowest clock. A service can be that far behind while a server is
    * down.
    */
-  long slowestMillis() {
+  public long slowestMillis() {
     return correctMillis() + offsetMillis.values().stream().reduce(0L, Math::min);
   }
 
   /** Lets time pass without any timer firing, as if all nodes were paused. */
-  void skip(long millis) {
+  public void skip(long millis) {
     skippedMillis += millis;
   }
 
   /** Sets the error of a node's wall clock, and returns whether that has changed it. */
-  boolean setOffset(NodeValue node, long millis) {
+  public boolean setOffset(NodeValue node, long millis) {
     boolean changes = offsetMillis.getOrDefault(node, 0L) != millis;
     if (changes) {
       offsetMillis.put(node, millis);
@@ -63,7 +63,7 @@ final class NodeClocks implements SimulatedClocks {
   }
 
   /** Returns the nodes whose clock has been wrong at any time. */
-  Set<NodeValue> faulty() {
+  public Set<NodeValue> faulty() {
     return offsetMillis.keySet();
   }
 }

@@ -1,4 +1,4 @@
-package dev.dedalus.testing;
+package dev.dedalus.simulation;
 
 import dev.dedalus.evaluate.TimerRowChange;
 import dev.dedalus.syntax.Declaration;
@@ -8,18 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ToLongBiFunction;
 
 /** The armed timers of one process, with their deadlines on the simulated clock. */
-final class NodeTimers {
+public final class NodeTimers {
   /** The deadline of a process without timers. */
-  static final long NEVER = Long.MAX_VALUE;
+  public static final long NEVER = Long.MAX_VALUE;
 
   private final Map<String, Declaration.Timer> declared;
-  private final long seed;
+  private final ToLongBiFunction<Timer, Long> periods;
   private final List<Timer> armed = new ArrayList<>();
 
   /** A periodic timer, or a keyed timer for one row. */
-  static final class Timer {
+  public static final class Timer {
     private final Fact arrival;
     private final Row row;
     private final Declaration.Timer declaration;
@@ -31,26 +32,30 @@ final class NodeTimers {
       this.declaration = declaration;
     }
 
-    Fact arrival() {
+    public Fact arrival() {
       return arrival;
     }
 
-    long periodMillis() {
+    public long periodMillis() {
       return declaration.periodMillis();
     }
 
-    long dueMillis() {
+    public long jitterMillis() {
+      return declaration.jitterMillis();
+    }
+
+    public long dueMillis() {
       return dueMillis;
     }
   }
 
-  NodeTimers(Map<String, Declaration.Timer> declared, long seed) {
+  NodeTimers(Map<String, Declaration.Timer> declared, ToLongBiFunction<Timer, Long> periods) {
     this.declared = declared;
-    this.seed = seed;
+    this.periods = periods;
   }
 
   /** Returns the timers, oldest first. */
-  List<Timer> armed() {
+  public List<Timer> armed() {
     return armed;
   }
 
@@ -78,13 +83,11 @@ final class NodeTimers {
   }
 
   /** Starts the next period of a timer. */
-  void restart(Timer timer, long nowMillis) {
-    long draw = Fingerprint.mix(seed + timer.arrival.relation().hashCode(), nowMillis);
-    long jitter = Math.floorMod(draw, timer.declaration.jitterMillis() + 1);
-    timer.dueMillis = nowMillis + timer.periodMillis() + jitter;
+  public void restart(Timer timer, long nowMillis) {
+    timer.dueMillis = nowMillis + periods.applyAsLong(timer, nowMillis);
   }
 
-  long nextDueMillis() {
+  public long nextDueMillis() {
     long next = NEVER;
     for (Timer timer : armed) {
       next = Math.min(next, timer.dueMillis);

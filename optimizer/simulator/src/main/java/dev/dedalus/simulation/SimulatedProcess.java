@@ -1,8 +1,9 @@
-package dev.dedalus.testing;
+package dev.dedalus.simulation;
 
 import dev.dedalus.evaluate.RowChange;
 import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.simulation.network.InFlight;
 import dev.dedalus.simulation.network.ManualScheduling;
 import dev.dedalus.simulation.network.SimulatedNetwork;
@@ -16,11 +17,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One physical node of one shard in a run: its timers, and hashes of its retained rows. */
-final class SimulatedProcess {
-  final PhysicalNode physical;
-  final NodeValue node;
-  final NodeTimers timers;
+public final class SimulatedProcess {
+  public final Shard shard;
+  public final PhysicalNode physical;
+  public final NodeValue node;
+  public final NodeTimers timers;
 
+  final long seed;
   private final Map<String, Summary> relations = new HashMap<>();
 
   private final List<String> periodic;
@@ -38,11 +41,20 @@ final class SimulatedProcess {
     private Row newest = Row.EMPTY;
   }
 
-  SimulatedProcess(TestSetup setup, PhysicalNode physical, long seed) {
+  SimulatedProcess(
+      CompiledPlacement compiled,
+      Shard shard,
+      PhysicalNode physical,
+      long seed,
+      TimerPeriods periods) {
+    this.shard = shard;
     this.physical = physical;
     this.node = physical.logical();
-    this.timers = new NodeTimers(setup.timers(physical), seed);
-    this.periodic = setup.periodicTimers(physical);
+    this.seed = seed;
+    this.timers =
+        new NodeTimers(
+            compiled.timers(physical), (timer, now) -> periods.nextMillis(this, timer, now));
+    this.periodic = compiled.periodicTimers(physical);
   }
 
   /** Takes control of the process once its network exists, which is after its first step. */
@@ -50,7 +62,7 @@ final class SimulatedProcess {
     scheduling = new ManualScheduling(network, physical);
   }
 
-  ManualScheduling scheduling() {
+  public ManualScheduling scheduling() {
     return Objects.requireNonNull(scheduling);
   }
 
@@ -74,18 +86,18 @@ final class SimulatedProcess {
     return rowsHash != before;
   }
 
-  void blockFirstCommit() {
+  public void blockFirstCommit() {
     committedHash = Fingerprint.mix(committedHash + starts, rowsHash);
     scheduling().blockFirstCommit();
   }
 
-  void forgetRows() {
+  private void forgetRows() {
     relations.clear();
     rowsHash = 0;
   }
 
   /** Returns the hash of the retained rows; of a node that is down, as of its crash. */
-  long rowsHash() {
+  public long rowsHash() {
     return rowsHash;
   }
 
@@ -93,7 +105,7 @@ final class SimulatedProcess {
    * Summarizes a relation without its values, which grow with every term and request: its size up
    * to 2, and how many peers have the same rows, fewer rows, and a lesser newest row.
    */
-  long shape(String relation, List<SimulatedProcess> peers) {
+  public long shape(String relation, List<SimulatedProcess> peers) {
     Summary own = relations.get(relation);
     if (own == null || own.rows == 0) {
       return 0;
@@ -111,12 +123,12 @@ final class SimulatedProcess {
     return Fingerprint.mix(relation.hashCode(), shape);
   }
 
-  Set<String> relations() {
+  public Set<String> relations() {
     return relations.keySet();
   }
 
   /** Returns a hash of everything that determines the future of this process. */
-  long fingerprint(boolean timed, long nowMillis) {
+  public long fingerprint(boolean timed, long nowMillis) {
     long sets = 0;
     for (InFlight each : scheduling().waiting()) {
       NodeValue sender = each.sender();
@@ -130,5 +142,10 @@ final class SimulatedProcess {
     long gate = Fingerprint.of(scheduling().gateState());
     return Fingerprint.mix(
         Fingerprint.mix(rowsHash + committedHash, sets), Fingerprint.mix(starts, gate));
+  }
+
+  /** Whether the node has not crashed in this shard, or has started again. */
+  public boolean isUp() {
+    return scheduling().isUp();
   }
 }
