@@ -39,7 +39,7 @@ class RouterMutantsTest {
     @Override
     public String apply(String file) {
       Outcome outcome = Outcome.of("test", "--explore", "--runs", "64", file, "workers");
-      return "status " + outcome.status() + "\n" + outcome.output();
+      return "status " + outcome.status() + "\n" + outcome.out();
     }
   }
 

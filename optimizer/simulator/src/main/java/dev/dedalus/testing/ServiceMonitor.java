@@ -1,6 +1,7 @@
 package dev.dedalus.testing;
 
 import dev.dedalus.evaluate.Abandonment;
+import dev.dedalus.linearizability.LinearizationSearch;
 import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.simulation.Execution;
 import dev.dedalus.simulation.History;
@@ -125,12 +126,13 @@ final class ServiceMonitor {
           || checker.model().request(operation.request().relation()).handling().spansShards()) {
         continue;
       }
+      Optional<Fact> reply = operation.reply().filter(first -> !reportsRelease(operation, first));
       calls.add(
           new ServiceHistory.Call(
               ServerTest.withoutLow(operation.request()),
               operation.start(),
-              operation.end(),
-              operation.reply(),
+              reply.isPresent() ? operation.end() : LinearizationSearch.PENDING,
+              reply,
               stamps.getOrDefault(operation.id(), List.of())));
       operations.put(calls.getLast(), operation);
     }
@@ -150,12 +152,26 @@ final class ServiceMonitor {
    * no budget. An excused request is left out of the history, so it must have had no effect.
    */
   private boolean isExcused(History.Operation operation) {
-    Value failed = Value.of(RejectReply.Kind.FAILED.text());
     return (steps.hasAbandoned(Abandonment.Cause.BUDGET)
             || (steps.hasFailedStep() && checker.isRead(operation.request())))
-        && operation.reply().stream()
-            .filter(reply -> reply.relation().equals(RejectReply.NAME))
-            .anyMatch(reply -> reply.row().get(1 + RejectReply.KIND_COLUMN).equals(failed));
+        && operation
+            .reply()
+            .filter(reply -> isRejection(reply, RejectReply.Kind.FAILED))
+            .isPresent();
+  }
+
+  /**
+   * Whether a reply only says that the client has released the request, whose outcome is then
+   * unknown.
+   */
+  private boolean reportsRelease(History.Operation operation, Fact reply) {
+    return isRejection(reply, RejectReply.Kind.ANSWER_FREED)
+        && router.filter(one -> one.isReleased(operation.id())).isPresent();
+  }
+
+  private static boolean isRejection(Fact reply, RejectReply.Kind kind) {
+    return reply.relation().equals(RejectReply.NAME)
+        && reply.row().get(1 + RejectReply.KIND_COLUMN).equals(Value.of(kind.text()));
   }
 
   private String show(History.@Nullable Operation operation, ServiceHistory.Call call) {
@@ -165,7 +181,10 @@ final class ServiceMonitor {
 
   /** The simulation loses no reply, so only this check sees most of the stored answers. */
   private void checkRetries(History.Operation operation) {
-    List<Fact> replies = history.replies(operation.id());
+    List<Fact> replies =
+        history.replies(operation.id()).stream()
+            .filter(reply -> !reportsRelease(operation, reply))
+            .toList();
     if (replies.size() > 1 && !checker.isRead(operation.request())) {
       List<String> lines = new ArrayList<>(List.of(setup.showRequest(operation.request())));
       replies.forEach(reply -> lines.add(setup.show(reply)));

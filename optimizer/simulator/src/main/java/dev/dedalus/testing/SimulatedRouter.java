@@ -13,6 +13,7 @@ import dev.dedalus.simulation.network.ShardedNetwork;
 import dev.dedalus.testing.service.ServerTest;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
@@ -57,6 +58,9 @@ final class SimulatedRouter {
 
   /** The requests that the router has ended without a refusal, and may therefore still send. */
   private final Set<History.RequestId> accepted = new HashSet<>();
+
+  /** The id below which each client has released its answers. */
+  private final Map<Value, Value> released = new HashMap<>();
 
   /** The ends of the waits of the calls that have been sent. */
   private final Map<Call, Long> deadlines = new LinkedHashMap<>();
@@ -135,8 +139,14 @@ final class SimulatedRouter {
     Row row = next.request().row();
     if (attempts.stream()
         .anyMatch(one -> one.waits() && one.call().request().row().get(0).equals(row.get(0)))) {
+      released.put(row.get(0), row.get(1));
       router.release((ClientValue) row.get(0), new Columns(row.values()).number(1));
     }
+  }
+
+  /** Whether a client has let the service free the answer to a request. */
+  boolean isReleased(History.RequestId id) {
+    return id.id().compareTo(released.getOrDefault(id.client(), id.id())) < 0;
   }
 
   private void submit(Call call) {
