@@ -24,7 +24,7 @@ import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.router.access.ClientPortFiles;
 import java.util.ArrayList;

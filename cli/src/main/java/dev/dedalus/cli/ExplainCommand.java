@@ -10,7 +10,7 @@ import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.process.ExitStatus;
 import java.nio.file.Files;
 import java.util.Optional;

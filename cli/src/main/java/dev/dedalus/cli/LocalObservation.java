@@ -16,7 +16,7 @@ import dev.dedalus.plan.ClientCalls;
 import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.ProgramText;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

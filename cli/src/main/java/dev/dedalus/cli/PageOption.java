@@ -8,7 +8,7 @@ import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.running.WatchedProtocol;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;

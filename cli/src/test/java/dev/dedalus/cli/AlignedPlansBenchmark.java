@@ -10,7 +10,7 @@ import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.load.Targets;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.syntax.SourceText;
 import java.util.ArrayList;

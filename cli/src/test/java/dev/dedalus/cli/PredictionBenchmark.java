@@ -13,7 +13,7 @@ import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.load.Targets;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -54,10 +54,10 @@ class RouterMutantsTest {
       delimiter = '|',
       textBlock =
           """
-          Admission      | window(request.shard()).release(request.entry().part()); | ;     | keeps a reservation
-          Admission      | memory.release(request.shard(), held.fieldBytes);        | ;     | keeps a reservation
-          Admission      | window(shard).isFull(entry.part())                       | false | admits more requests
-          RequestTracker | return refusal == null;                           | return true; | a request that it has refused
+          Admission | window(request.shard()).release(request.entry().part()); | ; | keeps a reservation
+          Admission | memory.release(request.shard(), held.fieldBytes); | ; | keeps a reservation
+          Admission | window(shard).isFull(entry.part()) | false | admits more requests
+          RequestTracker | return refusal == null; | return true; | a request that it has refused
           """)
   void aMutantFails(String type, String before, String after, String reason) throws Exception {
     String source = Files.readString(SOURCES.resolve(type + ".java"));

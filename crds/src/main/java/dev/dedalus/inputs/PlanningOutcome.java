@@ -9,8 +9,8 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanFormatException;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.StepsJson;
-import dev.dedalus.plan.search.CancellationToken;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.CancellationToken;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.syntax.Finding;
@@ -68,7 +68,7 @@ public record PlanningOutcome(
    * Searches for a plan until the search finishes or is cancelled. A spare pod may become a second
    * router ({@link Planner#withSpareRouter}).
    *
-   * @throws dev.dedalus.plan.search.PlanningStoppedException if the search was cancelled
+   * @throws dev.dedalus.planner.search.PlanningStoppedException if the search was cancelled
    */
   public static PlanningOutcome search(
       ReadResult reading, Inputs inputs, CancellationToken cancellation) {
@@ -97,7 +97,7 @@ public record PlanningOutcome(
   /**
    * Searches for a plan that has only the pods that its throughput needs.
    *
-   * @throws dev.dedalus.plan.search.PlanningStoppedException if the search was cancelled
+   * @throws dev.dedalus.planner.search.PlanningStoppedException if the search was cancelled
    */
   public static PlanningOutcome searchWithoutSpare(
       ReadResult reading, Inputs inputs, CancellationToken cancellation) {

@@ -3,7 +3,7 @@ package dev.dedalus.inputs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.syntax.SourceText;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.ShardBounds;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.syntax.Finding;
 import dev.dedalus.syntax.SourceText;
 import java.util.List;

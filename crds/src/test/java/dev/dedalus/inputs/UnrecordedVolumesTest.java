@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.crds.manifest.ManifestReader;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -35,7 +35,7 @@ enum ProductModule {
       "simulation trace",
       "testing.service",
       "testing testing.sharding"),
-  PLANNER(List.of(SIMULATOR), "cost plan.candidates", "plan.search", "plan.explain"),
+  PLANNER(List.of(SIMULATOR), "cost planner.candidates", "planner.search", "planner.explain"),
   TOOLS(
       List.of(PLANNER),
       "convert.grammar advice.compare advice.source",

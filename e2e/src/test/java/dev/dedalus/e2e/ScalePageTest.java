@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;

@@ -164,14 +164,21 @@ class TidyTest {
   void everyPackageIsNullMarked() {
     Set<String> all = new TreeSet<>();
     Set<String> marked = new TreeSet<>();
+    Set<String> product = new TreeSet<>();
     for (Path file : Repository.java()) {
       String name = folder(file).toString().replaceFirst("src/(main|test)/java\\d*/", "");
       all.add(name);
+
       if (file.endsWith("package-info.java") && Repository.lines(file).contains("@NullMarked")) {
         marked.add(name);
+        if (isProduct(file)) {
+          product.add(name.substring(name.indexOf("dev/dedalus")));
+        }
       }
     }
     all.removeAll(marked);
+    // A test can be in a package of another module, whose annotation then applies.
+    all.removeIf(name -> product.stream().anyMatch(name::endsWith));
     assertEquals(Set.of(), all, "add a package-info.java with one sentence and @NullMarked");
     assertFalse(marked.isEmpty());
   }

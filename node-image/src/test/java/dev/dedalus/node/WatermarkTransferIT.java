@@ -16,7 +16,7 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.query.HighestRows;
 import dev.dedalus.query.QueryException;
 import dev.dedalus.query.QueryTable;

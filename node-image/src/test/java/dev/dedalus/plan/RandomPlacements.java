@@ -2,8 +2,8 @@ package dev.dedalus.plan;
 
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.plan.candidates.MoveCandidates;
-import dev.dedalus.plan.candidates.PartNames;
+import dev.dedalus.planner.candidates.MoveCandidates;
+import dev.dedalus.planner.candidates.PartNames;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;

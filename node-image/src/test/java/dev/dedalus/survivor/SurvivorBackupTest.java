@@ -12,7 +12,7 @@ import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;

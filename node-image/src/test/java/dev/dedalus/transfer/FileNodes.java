@@ -8,7 +8,7 @@ import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.Disk;

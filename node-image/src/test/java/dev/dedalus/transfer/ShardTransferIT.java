@@ -19,7 +19,7 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.value.Row;

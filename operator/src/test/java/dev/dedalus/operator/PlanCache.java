@@ -10,7 +10,7 @@ import dev.dedalus.operator.validate.ProgramChecker;
 import dev.dedalus.operator.validate.ProgramChecks;
 import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.plan.Goals;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;

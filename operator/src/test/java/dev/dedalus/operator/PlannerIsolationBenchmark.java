@@ -9,7 +9,7 @@ import dev.dedalus.operator.plan.HarmfulFunction.Harm;
 import dev.dedalus.operator.plan.PlannerMemory;
 import dev.dedalus.operator.plan.PlannerProcess;
 import dev.dedalus.operator.validate.Validated;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import dev.dedalus.operator.fetch.ProgramText;
 import dev.dedalus.operator.plan.PlanOutcome;
 import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.operator.validate.Validation;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.dedalus.plan.Aims;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.simulation.network.NetworkListener;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
-import dev.dedalus.plan.explain.ExplainedPlan;
-import dev.dedalus.plan.explain.ExplanationText;
+import dev.dedalus.planner.explain.ExplainedPlan;
+import dev.dedalus.planner.explain.ExplanationText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

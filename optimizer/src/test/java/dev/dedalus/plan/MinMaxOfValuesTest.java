@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;

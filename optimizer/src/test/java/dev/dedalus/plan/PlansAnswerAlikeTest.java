@@ -7,7 +7,7 @@ import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.simulation.network.SimulatedNetwork;
 import dev.dedalus.simulation.network.SimulationSettings;

@@ -2,7 +2,7 @@ package dev.dedalus.plan;
 
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.library.ProgramLibrary;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.CheckResult;

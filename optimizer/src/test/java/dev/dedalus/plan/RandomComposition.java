@@ -1,7 +1,7 @@
 package dev.dedalus.plan;
 
 import dev.dedalus.placement.Placement;
-import dev.dedalus.plan.search.RandomSteps;
+import dev.dedalus.planner.search.RandomSteps;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.SplittableRandom;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

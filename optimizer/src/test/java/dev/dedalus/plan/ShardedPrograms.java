@@ -1,6 +1,6 @@
 package dev.dedalus.plan;
 
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;

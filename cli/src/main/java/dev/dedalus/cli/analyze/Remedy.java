@@ -13,9 +13,9 @@ import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.plan.Workload.RequestLoad;
-import dev.dedalus.plan.search.CancellationToken;
-import dev.dedalus.plan.search.GoalBounds;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.CancellationToken;
+import dev.dedalus.planner.search.GoalBounds;
+import dev.dedalus.planner.search.Planner;
 import java.util.function.Function;
 import java.util.stream.Stream;
 

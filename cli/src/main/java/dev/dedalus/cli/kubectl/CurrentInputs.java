@@ -6,7 +6,7 @@ import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ManifestInputs;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import java.util.List;
 
 /**

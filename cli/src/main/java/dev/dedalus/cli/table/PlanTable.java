@@ -4,7 +4,7 @@ import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.explain.ShardNotes;
+import dev.dedalus.planner.explain.ShardNotes;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.Relation;

@@ -1,7 +1,7 @@
 package dev.dedalus.cli.table;
 
 import dev.dedalus.engine.plan.TableScan;
-import dev.dedalus.plan.explain.Paragraph;
+import dev.dedalus.planner.explain.Paragraph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

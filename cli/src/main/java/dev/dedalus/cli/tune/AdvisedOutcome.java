@@ -6,7 +6,7 @@ import dev.dedalus.advice.Tuning;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import dev.dedalus.advice.Advice;
 import dev.dedalus.advice.Tuning;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.crds.manifest.Manifest;
-import dev.dedalus.plan.explain.Paragraph;
+import dev.dedalus.planner.explain.Paragraph;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

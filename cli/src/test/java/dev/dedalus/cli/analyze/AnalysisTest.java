@@ -20,7 +20,7 @@ import dev.dedalus.plan.ClientCalls;
 import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.syntax.SourceText;
 import java.io.IOException;
 import java.util.ArrayList;

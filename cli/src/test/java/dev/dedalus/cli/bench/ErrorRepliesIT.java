@@ -16,7 +16,7 @@ import dev.dedalus.client.RequestException;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.check.Checker;

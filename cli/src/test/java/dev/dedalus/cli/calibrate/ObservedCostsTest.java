@@ -13,7 +13,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.plan.ClientCalls;
 import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.explain.ExplainedPlan;
+import dev.dedalus.planner.explain.ExplainedPlan;
 import dev.dedalus.syntax.SourceText;
 import java.util.ArrayList;
 import java.util.List;

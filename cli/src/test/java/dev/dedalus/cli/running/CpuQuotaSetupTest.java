@@ -8,7 +8,7 @@ import dev.dedalus.cli.local.CpuQuotas;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;

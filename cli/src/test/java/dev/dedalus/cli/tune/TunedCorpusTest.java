@@ -12,7 +12,7 @@ import dev.dedalus.inputs.ManifestInputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.syntax.SourceText;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -3,7 +3,7 @@ package dev.dedalus.operator.page;
 import dev.dedalus.admin.watch.PlanOutline;
 import dev.dedalus.crds.resource.PackedPlan;
 import dev.dedalus.crds.resource.PlanPods;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.dedalus.operator.plan;
 
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.validate.CheckOutcome;
-import dev.dedalus.plan.search.CancellationToken;
-import dev.dedalus.plan.search.PlanningStoppedException;
+import dev.dedalus.planner.search.CancellationToken;
+import dev.dedalus.planner.search.PlanningStoppedException;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

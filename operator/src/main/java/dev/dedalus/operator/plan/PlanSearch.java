@@ -1,7 +1,7 @@
 package dev.dedalus.operator.plan;
 
 import dev.dedalus.operator.validate.Validated;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import java.util.OptionalInt;
 
 /** Finds the plan for a spec. The operator uses {@link PlannerProcess}; tests use a cache. */

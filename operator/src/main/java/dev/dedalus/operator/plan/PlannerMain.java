@@ -2,7 +2,7 @@ package dev.dedalus.operator.plan;
 
 import dev.dedalus.admin.health.HeapGrowthLimit;
 import dev.dedalus.operator.validate.ProgramChecker;
-import dev.dedalus.plan.search.PlanningStoppedException;
+import dev.dedalus.planner.search.PlanningStoppedException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,7 +1,7 @@
 package dev.dedalus.operator.plan;
 
-import dev.dedalus.plan.search.CancellationToken;
-import dev.dedalus.plan.search.PlanningStoppedException;
+import dev.dedalus.planner.search.CancellationToken;
+import dev.dedalus.planner.search.PlanningStoppedException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -16,9 +16,9 @@ import dev.dedalus.operator.validate.ScalingTarget;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
-import dev.dedalus.plan.search.CancellationToken;
-import dev.dedalus.plan.search.GoalBounds;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.CancellationToken;
+import dev.dedalus.planner.search.GoalBounds;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.syntax.Finding;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -36,8 +36,8 @@ public final class ProtocolPlanner {
    * @param target provides the autoscaler's cost factors and homes
    * @param nodeImage what the plan's nodes will run
    * @param routers how many the plan begins with; absent: as many as serve the goals best
-   * @throws dev.dedalus.plan.search.PlanningStoppedException if patience was over before the search
-   *     was
+   * @throws dev.dedalus.planner.search.PlanningStoppedException if patience was over before the
+   *     search was
    */
   public static PlanOutcome plan(
       ReadResult reading,

@@ -10,7 +10,7 @@ import dev.dedalus.operator.Samples;
 import dev.dedalus.operator.validate.CheckOutcome;
 import dev.dedalus.operator.validate.ProgramChecker;
 import dev.dedalus.operator.validate.Validated;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;

@@ -10,7 +10,7 @@ import dev.dedalus.operator.Samples;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.PlanResult;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

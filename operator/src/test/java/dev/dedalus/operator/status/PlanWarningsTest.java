@@ -9,7 +9,7 @@ import dev.dedalus.operator.build.PlanConfigMap;
 import dev.dedalus.operator.plan.UnsafePlan;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.rewrite.Refusal;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;

@@ -5,7 +5,7 @@
  * <p>Start at {@link RewriteCatalogue}, which lists every {@link Rewrite}; {@code
  * MonotoneDecoupling} is a typical example. Applying a {@link Step} yields a new placement with
  * {@link Evidence}, or a {@link Refusal}. The preconditions come from {@code analysis}, and {@code
- * plan.search} chooses the steps.
+ * planner.search} chooses the steps.
  */
 @NullMarked
 package dev.dedalus.rewrite;

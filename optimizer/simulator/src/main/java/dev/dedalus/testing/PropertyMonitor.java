@@ -246,11 +246,37 @@ final class PropertyMonitor {
   }
 
   /** Returns the {@code ever} rows of all shards. */
-  List<Fact> everRows() {
+  private List<Fact> everRows() {
     return views.stream().flatMap(view -> view.ever.stream()).toList();
   }
 
   long fingerprint() {
     return everRows().stream().mapToLong(fact -> Fingerprint.of(fact.relation(), fact.row())).sum();
+  }
+
+  /** Checks the {@code pre} and {@code post} rules. */
+  void checkFinalState(RunCoverage coverage) {
+    List<Fact> facts = new ArrayList<>(history.requests());
+    List<Fact> course = new ArrayList<>(history.moments(Shard.WHOLE));
+    course.addAll(everRows());
+    faults.down().forEach(node -> course.add(new Fact(ObservedRelations.DOWN, Row.of(node))));
+    course.stream().filter(fact -> setup.observer.isInput(fact.relation())).forEach(facts::add);
+    Observer.Observation observed =
+        setup.observer.observe(execution.network(), facts, faults.crashed(), faults.down());
+    coverage.preHeld = !observed.held().isEmpty();
+    if (!observed.lacking().isEmpty()) {
+      List<Row> rows = observed.lacking().stream().limit(TestRunner.ROWS_MAX).toList();
+      throw Violation.afterFaults(
+              "pre",
+              TestRunner.reason(setup.test, observed.lacking().size() - rows.size()),
+              rows.stream().map(this::showLacking).toList())
+          .derivedFrom(observed.told(), rows.stream().map(row -> new Fact("pre", row)).toList());
+    }
+  }
+
+  private String showLacking(Row row) {
+    return ScriptedTest.checksOnlyReplies(setup.test.observer())
+        ? ScriptedTest.unanswered(row, setup.clients::show)
+        : "pre" + setup.clients.show(row);
   }
 }

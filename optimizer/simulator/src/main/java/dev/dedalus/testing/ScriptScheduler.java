@@ -59,7 +59,7 @@ final class ScriptScheduler {
     }
     untilQuiet();
     splitIfDue();
-    run.checkFinalState();
+    run.monitor.checkFinalState(run.coverage);
   }
 
   private void executeAnyStatement() {

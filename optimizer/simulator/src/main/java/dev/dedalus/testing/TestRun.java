@@ -4,10 +4,7 @@ import dev.dedalus.evaluate.Abandonment;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
 import dev.dedalus.linearizability.LinearizationSearch;
-import dev.dedalus.placement.Shard;
-import dev.dedalus.semantics.ObservedRelations;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.simulation.Execution;
 import dev.dedalus.simulation.Fingerprint;
 import dev.dedalus.simulation.History;
@@ -20,8 +17,6 @@ import dev.dedalus.simulation.network.SimulatedNetwork;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.TestProperties;
 import dev.dedalus.testing.Action.NodeChange;
-import dev.dedalus.value.Fact;
-import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -452,7 +447,7 @@ final class TestRun {
       awaitQuiet(true);
       fair.untilStable();
       checkHistory();
-      checkFinalState();
+      monitor.checkFinalState(coverage);
     } else if (service.isPresent()) {
       logging = false;
       awaitQuiet(true);
@@ -480,32 +475,6 @@ final class TestRun {
           "the history is not linearizable",
           history.operations().stream().map(setup::show).toList());
     }
-  }
-
-  /** Checks the {@code pre} and {@code post} rules. */
-  void checkFinalState() {
-    List<Fact> facts = new ArrayList<>(history.requests());
-    List<Fact> course = new ArrayList<>(history.moments(Shard.WHOLE));
-    course.addAll(monitor.everRows());
-    faults.down().forEach(node -> course.add(new Fact(ObservedRelations.DOWN, Row.of(node))));
-    course.stream().filter(fact -> setup.observer.isInput(fact.relation())).forEach(facts::add);
-    Observer.Observation observed =
-        setup.observer.observe(execution.network(), facts, faults.crashed(), faults.down());
-    coverage.preHeld = !observed.held().isEmpty();
-    if (!observed.lacking().isEmpty()) {
-      List<Row> rows = observed.lacking().stream().limit(TestRunner.ROWS_MAX).toList();
-      throw Violation.afterFaults(
-              "pre",
-              TestRunner.reason(setup.test, observed.lacking().size() - rows.size()),
-              rows.stream().map(this::showLacking).toList())
-          .derivedFrom(observed.told(), rows.stream().map(row -> new Fact("pre", row)).toList());
-    }
-  }
-
-  private String showLacking(Row row) {
-    return ScriptedTest.checksOnlyReplies(setup.test.observer())
-        ? ScriptedTest.unanswered(row, setup.clients::show)
-        : "pre" + setup.clients.show(row);
   }
 
   /** Returns a hash of everything that determines the future of the run and its verdict. */

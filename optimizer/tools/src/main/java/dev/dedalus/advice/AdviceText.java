@@ -1,6 +1,6 @@
 package dev.dedalus.advice;
 
-import dev.dedalus.plan.explain.Paragraph;
+import dev.dedalus.planner.explain.Paragraph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

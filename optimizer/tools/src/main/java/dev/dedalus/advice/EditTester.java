@@ -5,7 +5,7 @@ import dev.dedalus.advice.compare.Verdict;
 import dev.dedalus.advice.edit.CandidateEdit;
 import dev.dedalus.advice.edit.Names;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;

@@ -1,6 +1,6 @@
 package dev.dedalus.advice;
 
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;

@@ -2,7 +2,7 @@ package dev.dedalus.drawing;
 
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Route;
-import dev.dedalus.plan.explain.CostedPlacement;
+import dev.dedalus.planner.explain.CostedPlacement;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.dedalus.drawing;
 
 import dev.dedalus.plan.Route;
-import dev.dedalus.plan.explain.CostedPlacement;
+import dev.dedalus.planner.explain.CostedPlacement;
 import java.util.Locale;
 
 /**

@@ -3,7 +3,7 @@ package dev.dedalus.drawing;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Route;
-import dev.dedalus.plan.explain.CostedPlacement;
+import dev.dedalus.planner.explain.CostedPlacement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.dedalus.drawing;
 import static dev.dedalus.drawing.Markup.number;
 
 import dev.dedalus.drawing.Grid.Course;
-import dev.dedalus.plan.explain.CostedPlacement;
+import dev.dedalus.planner.explain.CostedPlacement;
 import java.util.ArrayList;
 import java.util.List;
 

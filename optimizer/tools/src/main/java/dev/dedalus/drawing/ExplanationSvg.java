@@ -2,9 +2,9 @@ package dev.dedalus.drawing;
 
 import static dev.dedalus.drawing.Markup.number;
 
-import dev.dedalus.plan.explain.CostedPlacement;
-import dev.dedalus.plan.explain.ExplainedPlan;
-import dev.dedalus.plan.explain.ShardNotes;
+import dev.dedalus.planner.explain.CostedPlacement;
+import dev.dedalus.planner.explain.ExplainedPlan;
+import dev.dedalus.planner.explain.ShardNotes;
 import java.util.ArrayList;
 import java.util.List;
 

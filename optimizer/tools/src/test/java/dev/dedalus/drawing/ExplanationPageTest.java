@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.advice.Advice;
 import dev.dedalus.advice.source.TextDiff;
-import dev.dedalus.plan.explain.ExplainedPlan;
-import dev.dedalus.plan.explain.RefusalGroup;
+import dev.dedalus.planner.explain.ExplainedPlan;
+import dev.dedalus.planner.explain.RefusalGroup;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;

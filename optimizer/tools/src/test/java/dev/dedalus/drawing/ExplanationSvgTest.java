@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Route;
-import dev.dedalus.plan.explain.CostedPlacement;
-import dev.dedalus.plan.explain.ExplainedPlan;
+import dev.dedalus.planner.explain.CostedPlacement;
+import dev.dedalus.planner.explain.ExplainedPlan;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

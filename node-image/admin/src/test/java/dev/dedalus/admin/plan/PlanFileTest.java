@@ -9,7 +9,7 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.plan.search.Planner;
+import dev.dedalus.planner.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;

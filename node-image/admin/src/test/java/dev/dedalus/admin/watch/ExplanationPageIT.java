@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.dedalus.drawing.ExplanationPage;
-import dev.dedalus.plan.explain.ExplainedPlan;
+import dev.dedalus.planner.explain.ExplainedPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.dedalus.advice.compare;
 
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.testing.sharding.IndependenceVerdict;
@@ -51,7 +51,7 @@ public final class EditComparison {
   /**
    * Judges an edited program.
    *
-   * @throws dev.dedalus.plan.search.PlanningStoppedException if the comparison is cancelled
+   * @throws dev.dedalus.planner.search.PlanningStoppedException if the comparison is cancelled
    */
   public Verdict compare(CheckedProgram edited) {
     cancellation.throwIfCancelled();

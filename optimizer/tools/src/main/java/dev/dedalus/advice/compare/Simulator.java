@@ -2,7 +2,7 @@ package dev.dedalus.advice.compare;
 
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;

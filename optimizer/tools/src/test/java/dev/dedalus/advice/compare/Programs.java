@@ -2,7 +2,7 @@ package dev.dedalus.advice.compare;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.testing.Tested;
 import java.io.IOException;
 import java.io.UncheckedIOException;
