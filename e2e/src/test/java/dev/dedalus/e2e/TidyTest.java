@@ -78,7 +78,7 @@ class TidyTest {
     assertNone(
         "\"([a-z-]+-(decoupling|partitioning)|relay|factoring|naming|sharing|projection"
             + "|splitting|inlining)\"",
-        file -> isProduct(file) && file.toString().contains("/plan/search/"),
+        file -> isProduct(file) && file.toString().contains("/planner/search/"),
         "propose its steps in a RewriteFamily");
   }
 

@@ -4,7 +4,6 @@ import dev.dedalus.simulation.network.InFlight;
 import dev.dedalus.simulation.network.ManualScheduling;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -56,7 +55,7 @@ public final class RoundScheduler {
 
   /** Lets every armed timer fire once more, and then drains. */
   public void round() {
-    Map<NodeTimers.Timer, Integer> before = new IdentityHashMap<>(firingsLeft);
+    IdentityHashMap<NodeTimers.Timer, Integer> before = new IdentityHashMap<>(firingsLeft);
     firingsLeft.clear();
     execution
         .processes()
