@@ -327,8 +327,8 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   /** Takes a step with exactly these messages, which must be waiting, and these timers. */
   List<Message> deliver(List<InFlight> taken, List<Fact> firing) {
     List<Fact> arrivals = new ArrayList<>(firing);
+    waiting.removeAll(taken);
     for (InFlight each : taken) {
-      waiting.remove(each);
       arrivals.add(new Fact(each.message().relation(), each.message().row()));
     }
     return receive(arrivals);

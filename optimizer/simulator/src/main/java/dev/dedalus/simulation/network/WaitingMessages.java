@@ -4,6 +4,7 @@ import dev.dedalus.evaluate.Message;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -29,6 +30,10 @@ final class WaitingMessages {
 
   void remove(InFlight message) {
     waiting.remove(message);
+  }
+
+  void removeAll(List<InFlight> messages) {
+    waiting.removeAll(new HashSet<>(messages));
   }
 
   boolean isEmpty() {
