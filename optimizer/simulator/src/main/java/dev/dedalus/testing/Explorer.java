@@ -86,6 +86,45 @@ public final class Explorer {
     return totals.passed();
   }
 
+  /**
+   * Runs a short search for tools, whose runs all start afresh, and does not shrink a failure. Half
+   * of the runs of a sharded program only split it under load. The result depends only on the
+   * arguments.
+   *
+   * @param stepsMax the number of steps after which no further run starts
+   * @return the reason of the first failure
+   */
+  public static Optional<String> findFailure(
+      Placement placement, ScriptedTest test, long stepsMax, Runnable beforeRun) {
+    TestSetup setup = new TestSetup(placement, test);
+    SplittableRandom random = new SplittableRandom(1);
+    for (long steps = 0; steps < stepsMax; ) {
+      beforeRun.run();
+      TestRun.Outcome outcome =
+          setup.shardsMax > 1 && random.nextBoolean()
+              ? splitUnderLoad(setup, random)
+              : execute(setup, fresh(setup, random), FaultMix.Scope.STANDARD);
+      if (outcome.violation().isPresent()) {
+        return outcome.violation().map(Violation::reason);
+      }
+      steps += Math.max(1, outcome.coverage().steps);
+    }
+    return Optional.empty();
+  }
+
+  private static TestRun.Outcome splitUnderLoad(TestSetup setup, SplittableRandom random) {
+    int events = 1 + random.nextInt(events(setup, 1, random.nextInt(LENGTH_CLASSES - 2)));
+    return TestRun.run(
+        setup,
+        new Schedule(1, random.nextInt(1 << 14), List.of()),
+        Narration.NONE,
+        run -> {
+          new RandomScheduler(run, FaultMix.Scope.NONE, random.split()).run(events);
+          run.apply(new Action.Split());
+          run.finish(FairScheduler.STEPS_MAX);
+        });
+  }
+
   private static int events(TestSetup setup, int shards, int lengthClass) {
     return (int)
         Math.min(

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Compares edited programs with their original, and runs the program's own tests on them. */
+/**
+ * Compares edited programs with their original, and runs the program's own tests and a fault search
+ * on them.
+ */
 final class EditTester {
   /** The first seeds of {@code dedalus test}, so that the user can repeat a failure. */
   private static final int SEEDS = 24;
@@ -25,6 +28,7 @@ final class EditTester {
   private final CheckedProgram original;
   private final CancellationToken cancellation;
   private final EditComparison comparison;
+  private final EditFaultSearch faultSearch;
   private final Map<String, Boolean> passedBefore = new HashMap<>();
 
   /** A test, and the program with the test's parameters. */
@@ -45,6 +49,7 @@ final class EditTester {
     this.original = original;
     this.cancellation = cancellation;
     this.comparison = new EditComparison(original, cancellation);
+    this.faultSearch = new EditFaultSearch(original, cancellation);
   }
 
   Result test(CandidateEdit edit) {
@@ -87,7 +92,10 @@ final class EditTester {
         history.addAll(found.history());
       }
     }
-    return new Passed(new Advice.Effects(differences, history, notes));
+    return faultSearch
+        .newFailure(edit.program())
+        .<Result>map(Failed::new)
+        .orElseGet(() -> new Passed(new Advice.Effects(differences, history, notes)));
   }
 
   private boolean passesUnedited(String name) {

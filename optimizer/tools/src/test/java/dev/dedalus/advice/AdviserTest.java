@@ -99,6 +99,25 @@ class AdviserTest {
         tuning.rejected().getFirst());
   }
 
+  @ParameterizedTest
+  @Tag("tier-2")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          '' | with generated requests fails
+          test t { clients 2 send 3 of write("a", _), write("b", _); } | fails the test `t`
+          """)
+  void rejectsShardsThatASplitStopsForGood(String test, String failure) throws IOException {
+    Tuning tuning = tune(read("pages") + test);
+    assertTrue(
+        tuning.advice().stream().noneMatch(one -> one.change().contains("shard")),
+        tuning.advice()::toString);
+    assertEquals(
+        "a fault search " + failure + ": requests are not answered after the faults have stopped",
+        tuning.rejected().getFirst().reason());
+  }
+
   @Test
   void checksTheCandidatesSoFarAtHalfTimeAndOffersNothingUnchecked() throws IOException {
     Plan plan = plan(read("invoices"));
