@@ -126,6 +126,13 @@
       <dependencies>
         <dependency>
           <groupId>dev.dedalus</groupId>
+          <artifactId>admin</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.dedalus</groupId>
           <artifactId>test-cluster</artifactId>
           <scope>test</scope>
         </dependency>

@@ -57,6 +57,19 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <phase>test-compile</phase>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
@@ -73,7 +86,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.dedalus</groupId>
-          <artifactId>tools</artifactId>
+          <artifactId>planner</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
