@@ -186,7 +186,12 @@ class ReconnectIT {
       assertEquals(RefusalReason.STOPPING, reason(rejected));
       old.hangUp();
       assertEquals(RefusalReason.UNREACHABLE, reason(unknown));
-      assertEquals(RefusalReason.UNREACHABLE, reason(client.send("put", KEY)));
+      // A request whose own patience ends before the client's is refused as not sent.
+      RefusalReason later;
+      do {
+        later = reason(client.send("put", KEY));
+      } while (later == RefusalReason.STOPPING);
+      assertEquals(RefusalReason.UNREACHABLE, later);
     }
   }
 
