@@ -34,7 +34,6 @@ public final class InMemoryRouter implements RowRouter {
   private static final RouterMemory MEMORY = new RouterMemory(256L << 20);
 
   private static final long GRANT_BYTES = 32L << 20;
-  private static final int FIRST_FIELD = 3;
 
   private final RouterLimits limits;
   private final RowLinks links;
@@ -97,7 +96,7 @@ public final class InMemoryRouter implements RowRouter {
         new Submission(
             columns.number(1),
             columns.number(2),
-            type.rows().fields().bytes(row.slice(FIRST_FIELD, row.arity())),
+            type.rows().fields().bytes(row.slice( FIRST_FIELD, row.arity())),
             limits.timeoutMillisDefault(),
             (_, answer) -> requester.accept(outcome(row.get(1), answer)));
     if (waitMillis > 0) {
@@ -184,7 +183,11 @@ public final class InMemoryRouter implements RowRouter {
 
   @Override
   public long reserved() {
-    RequestTracker tracker = core.tracker();
+    return reserved(core.tracker());
+  }
+
+  /** Returns the memory and the places in windows that a router has reserved, as a sum. */
+  public static long reserved(RequestTracker tracker) {
     return tracker.memory().usage().stream().mapToLong(pool -> Math.abs(pool.bytes().get())).sum()
         + tracker.counters().shards.stream()
             .mapToLong(shard -> Math.abs(shard.unanswered.get()))

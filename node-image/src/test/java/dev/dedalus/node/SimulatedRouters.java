@@ -1,4 +1,5 @@
 package dev.dedalus.node;
+import dev.dedalus.router.InMemoryRouter;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -130,12 +131,7 @@ final class SimulatedRouters implements RouterCommands.Router {
     }
     router.stopNow();
     router.advance(nowMillis, true);
-    long reserved =
-        tracker.memory().usage().stream().mapToLong(pool -> Math.abs(pool.bytes().get())).sum()
-            + tracker.counters().shards.stream()
-                .mapToLong(shard -> Math.abs(shard.unanswered.get()))
-                .sum()
-            + Math.abs(tracker.counters().waiting.get());
+    long reserved = InMemoryRouter.reserved(tracker) + Math.abs(tracker.counters().waiting.get());
     setting.outcomes().require(reserved == 0, "a reservation has leaked");
   }
 

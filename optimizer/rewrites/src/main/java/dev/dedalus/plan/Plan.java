@@ -38,22 +38,19 @@ public record Plan(
     refusals = List.copyOf(refusals);
   }
 
+  /** Assembles the plan of a replay, without refusals. */
+  public static Plan of(CheckedProgram program, Workload workload, Goals goals, Replay replay, int routers, Prediction predicted) {
+    String text = ProgramText.of(program);
+    String hash = PlanHash.of(text, replay.steps(), replay.placement(), routers);
+    return new Plan(hash, text, goals, workload, replay.steps(), List.of(), replay.placement(), routers, predicted);
+  }
+
   /** Returns the unoptimized program with the fewest routers, without simulating its workload. */
   public static Plan unestimated(CheckedProgram program, Workload workload, Goals goals) {
     Replay start = Replay.ofAdmissible(program, goals.requiredSteps());
-    Placement placement = start.placement();
     int routers = goals.routersMin();
-    String text = ProgramText.of(program);
-    return new Plan(
-        PlanHash.of(text, start.steps(), placement, routers),
-        text,
-        goals,
-        workload,
-        start.steps(),
-        List.of(),
-        placement,
-        routers,
-        Prediction.unestimated(placement.nodes().size() + routers));
+    int pods = start.placement().nodes().size() + routers;
+    return of(program, workload, goals, start, routers, Prediction.unestimated(pods));
   }
 
   /** Returns this plan with another number of routers, and the same prediction. */

@@ -12,6 +12,9 @@ import java.util.function.Consumer;
  * Simulations find it with a {@link java.util.ServiceLoader}.
  */
 public interface RowRouter {
+  /** The position of a request's first field, after the client, the id and {@code low}. */
+  int FIRST_FIELD = 3;
+
   /** Creates routers. */
   interface Factory {
     /**

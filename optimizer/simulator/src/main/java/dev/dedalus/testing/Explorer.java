@@ -1,4 +1,5 @@
 package dev.dedalus.testing;
+import java.util.function.Predicate;
 
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
@@ -40,6 +41,8 @@ public final class Explorer {
    * @param losesDisks whether nodes that declare {@code recovers from peers} lose their disks
    */
   public record Options(long seed, long runsMax, boolean losesDisks) {}
+
+
 
   /**
    * A run before its random choices.
@@ -92,10 +95,10 @@ public final class Explorer {
    * arguments.
    *
    * @param stepsMax the number of steps after which no further run starts
-   * @return the reason of the first failure
+   * @param isKnown whether a failure of a check, by its name, lets the search continue
+   * @return the reason of the first other failure
    */
-  public static Optional<String> findFailure(
-      Placement placement, ScriptedTest test, long stepsMax, Runnable beforeRun) {
+  public static Optional<String> findFailure(Placement placement, ScriptedTest test, long stepsMax, Runnable beforeRun, Predicate<String> isKnown) {
     TestSetup setup = new TestSetup(placement, test);
     SplittableRandom random = new SplittableRandom(1);
     for (long steps = 0; steps < stepsMax; ) {
@@ -104,8 +107,9 @@ public final class Explorer {
           setup.shardsMax > 1 && random.nextBoolean()
               ? splitUnderLoad(setup, random)
               : execute(setup, fresh(setup, random), FaultMix.Scope.STANDARD);
-      if (outcome.violation().isPresent()) {
-        return outcome.violation().map(Violation::reason);
+      Optional<Violation> violation = outcome.violation().filter(one -> !isKnown.test(one.check()));
+      if (violation.isPresent()) {
+        return violation.map(Violation::reason);
       }
       steps += Math.max(1, outcome.coverage().steps);
     }

@@ -1,4 +1,5 @@
 package dev.dedalus.testing;
+import dev.dedalus.courier.RowRouter;
 
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.RejectReply;
@@ -26,7 +27,6 @@ final class MergedRead {
   /** With more combinations of instants, the reply is not checked. */
   private static final int COMBINATIONS_MAX = 256;
 
-  private static final int FIRST_FIELD = 3;
 
   private final Fact request;
   private final TestRun run;
@@ -34,7 +34,7 @@ final class MergedRead {
   private final ServiceHistory checker;
   private final int start;
 
-  /** The times at which each shard has served this read, or an equal one. */
+  /** The times at which each shard has served this read. */
   private final Map<Shard, Set<Long>> times = new HashMap<>();
 
   MergedRead(TestRun run, Fact request, Transactions transactions) {
@@ -53,7 +53,7 @@ final class MergedRead {
   }
 
   private static Row fields(Fact read) {
-    return read.row().slice(FIRST_FIELD, read.row().arity());
+    return read.row().slice(RowRouter.FIRST_FIELD, read.row().arity());
   }
 
   /**

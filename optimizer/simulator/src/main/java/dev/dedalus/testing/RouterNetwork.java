@@ -56,6 +56,7 @@ final class RouterNetwork implements RowRouter.Servers {
   private List<SimulatedNetwork> connected = List.of();
   private Set<NodeValue> down = Set.of();
   private Optional<NodeValue> preferred = Optional.empty();
+  private Consumer<History.RequestId> newOwnRequests = _ -> {};
   private boolean cutsOffCourier;
   private long freeBytes = AMPLE_BYTES;
   private long lastSession;
@@ -96,6 +97,13 @@ final class RouterNetwork implements RowRouter.Servers {
     preferred = Optional.empty();
   }
 
+  /** Runs an action, and reports the requests that it begins in the router's own sessions. */
+  void observing(Consumer<History.RequestId> begun, Runnable action) {
+    newOwnRequests = begun;
+    action.run();
+    newOwnRequests = _ -> {};
+  }
+
   @Override
   public boolean isReachable(int shard, NodeValue server) {
     return !connected.get(shard).isDown(server) && preferred.map(server::equals).orElse(true);
@@ -110,7 +118,10 @@ final class RouterNetwork implements RowRouter.Servers {
         return;
       }
     } else if (((ClientValue) fact.row().get(0)).high() < 0) {
-      ownRequests.put(run.history.id(fact).orElseThrow(), fact);
+      History.RequestId id = run.history.id(fact).orElseThrow();
+      if (ownRequests.put(id, fact) == null) {
+        newOwnRequests.accept(id);
+      }
     } else {
       clientRequests.accept(fact);
       if (mayWait(fact)) {

@@ -68,6 +68,9 @@ final class SimulatedRouter {
   /** The times of the reads in the router's own sessions. */
   private final Map<History.RequestId, List<StampRecorder.Use>> served = new HashMap<>();
 
+  /** The merged read that each read of a single shard belongs to. */
+  private final Map<History.RequestId, MergedRead> mergedReads = new HashMap<>();
+
   private final BiConsumer<Fact, StampRecorder.Use> stamps;
   private RowRouter router;
   private long startMillis;
@@ -159,7 +162,8 @@ final class SimulatedRouter {
             : Optional.empty();
     Attempt attempt = new Attempt(call, waitMillis > 0, merged);
     attempts.add(attempt);
-    router.submit(request, waitMillis, outcome -> ended(attempt, outcome));
+    network.observing(id -> merged.ifPresent(read -> mergedReads.put(id, read)),
+        () -> router.submit(request, waitMillis, outcome -> ended(attempt, outcome)));
   }
 
   private void ended(Attempt attempt, RowRouter.Outcome outcome) {
@@ -204,13 +208,16 @@ final class SimulatedRouter {
         request);
   }
 
-  /** Records the time of a read in one of the router's sessions. */
+  /**
+   * Records the time of a read in one of the router's sessions. A read that the router has begun
+   * after its client's call may belong to any equal merged read.
+   */
   void served(StampRecorder.Use use) {
     served.computeIfAbsent(use.id(), _ -> new ArrayList<>()).add(use);
-    network
-        .ownRequest(use.id())
-        .ifPresent(read ->
-            attempts.forEach(one -> one.merged().ifPresent(merged -> merged.served(read, use))));
+    MergedRead owner = mergedReads.get(use.id());
+    List<MergedRead> reads =
+        owner != null ? List.of(owner) : attempts.stream().flatMap(one -> one.merged().stream()).toList();
+    network.ownRequest(use.id()).ifPresent(read -> reads.forEach(merged -> merged.served(read, use)));
   }
 
   /** Delivers the replies since the last call, and lets the router send what is due. */

@@ -45,6 +45,9 @@ final class TestSetup {
   /** The timer of {@code lib/raft} after ten periods of which a stored answer expires. */
   private static final String ANSWER_TIMER = RaftSchema.MINUTE.qualified();
 
+  private static final Optional<RowRouter.Factory> ROUTERS =
+      ServiceLoader.load(RowRouter.Factory.class, RowRouter.class.getClassLoader()).findFirst();
+
   final Placement placement;
   final CheckedProgram program;
   final ScriptedTest test;
@@ -125,11 +128,8 @@ final class TestSetup {
 
   /** Returns the factory of real routers. */
   RowRouter.Factory routers() {
-    return ServiceLoader.load(RowRouter.Factory.class, RowRouter.class.getClassLoader())
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalStateException(
-                "the fault search of this service needs the module node-image"));
+    return ROUTERS.orElseThrow(
+        () -> new IllegalStateException("the fault search of this service needs the module node-image"));
   }
 
   boolean isTimed() {

@@ -1,11 +1,13 @@
 package dev.dedalus.advice;
+import java.util.function.Predicate;
+import java.util.function.Consumer;
+import java.util.HashSet;
+import java.util.Set;
 
-import dev.dedalus.placement.Placement;
 import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
-import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.simulation.RequestGenerator;
 import dev.dedalus.syntax.Declaration;
@@ -40,7 +42,9 @@ final class EditFaultSearch {
   private final CheckedProgram original;
   private final CancellationToken cancellation;
   private final List<ScriptEvent.Template> templates;
-  private final Map<String, Boolean> failedBefore = new HashMap<>();
+  
+  /** The checks that the original fails too, by test. */
+  private final Map<String, Set<String>> failedBefore = new HashMap<>();
 
   EditFaultSearch(CheckedProgram original, CancellationToken cancellation) {
     this.original = original;
@@ -70,61 +74,52 @@ final class EditFaultSearch {
     return new ScriptEvent.Template(request.relation(), fields, Span.NONE);
   }
 
-  /** Returns a reason that can follow "because", if only the edited program fails. */
-  Optional<String> newFailure(CheckedProgram edited) {
-    List<ScriptedTest> own = Checker.tests(edited);
-    for (ScriptedTest test : own) {
-      Optional<String> reason =
-          newFailure(
-              edited,
-              test,
-              () -> Checker.tests(original).stream().filter(one -> one.name().equals(test.name())),
-              STEPS_MAX / own.size());
+  /**
+   * Returns a reason that can follow "because", if only the edited program fails some check.
+   *
+   * @param notes receives a sentence about each test that both programs fail
+   */
+  Optional<String> newFailure(CheckedProgram edited, Consumer<String> notes) {
+    List<TestCase> own = TestCase.of(edited);
+    for (TestCase test : own) {
+      String subject = "the test `" + test.name() + "`";
+      Optional<String> reason = newFailure(test,
+          () -> TestCase.of(original).stream().filter(one -> one.name().equals(test.name())),
+          STEPS_MAX / own.size(),
+          () -> notes.accept("A fault search fails " + subject + " with and without the edit."));
       if (reason.isPresent()) {
-        return Optional.of("a fault search fails the test `" + test.name() + "`: " + reason.get());
+        return Optional.of("a fault search fails " + subject + ": " + reason.get());
       }
     }
     return templates.isEmpty()
         ? Optional.empty()
-        : newFailure(edited, generated(edited), () -> Stream.of(generated(original)), STEPS_MAX)
+        : newFailure(generated(edited), () -> Stream.of(generated(original)), STEPS_MAX, () -> {})
             .map(reason -> "a fault search with generated requests fails: " + reason);
   }
 
-  private Optional<String> newFailure(
-      CheckedProgram edited,
-      ScriptedTest test,
-      Supplier<Stream<ScriptedTest>> unedited,
-      long steps) {
-    if (failedBefore.getOrDefault(test.name(), false)) {
-      return Optional.empty();
-    }
-    Optional<String> reason = search(edited, test, steps);
-    if (reason.isPresent()
-        && failedBefore.computeIfAbsent(
-            test.name(),
-            _ ->
-                unedited
-                    .get()
-                    .anyMatch(one -> search(original, one, ORIGINAL_FACTOR * steps).isPresent()))) {
-      return Optional.empty();
+  private Optional<String> newFailure(TestCase test, Supplier<Stream<TestCase>> unedited, long steps, Runnable bothFail) {
+    Set<String> known = failedBefore.computeIfAbsent(test.name(), _ -> new HashSet<>());
+    Predicate<String> originalFails =
+        check -> unedited.get().anyMatch(one -> search(one, ORIGINAL_FACTOR * steps, Predicate.not(check::equals)).isPresent());
+    Optional<String> reason =
+        search(test, steps, check -> known.contains(check) || (originalFails.test(check) && known.add(check)));
+    if (!known.isEmpty()) {
+      bothFail.run();
     }
     return reason;
   }
 
-  private Optional<String> search(CheckedProgram program, ScriptedTest test, long steps) {
-    return Explorer.findFailure(
-        Placement.asWritten(program), test, steps, cancellation::throwIfCancelled);
+  private Optional<String> search(TestCase test, long steps, Predicate<String> isKnown) {
+    return Explorer.findFailure(test.placement(), test.script(), steps, cancellation::throwIfCancelled, isKnown);
   }
 
   /**
    * Returns a test that only requires replies after the faults. No written test can have its name.
    */
-  private ScriptedTest generated(CheckedProgram program) {
+  private TestCase generated(CheckedProgram program) {
     ScriptEvent clients =
         new ScriptEvent(
             OptionalInt.empty(), new ScriptEvent.Clients(2, 3, true, templates), Span.NONE);
-    return Checker.test(
-        program,
-        new Declaration.Test("generated-requests", List.of(clients), List.of(), Span.NONE));
+    return new TestCase(program, Checker.test(program, new Declaration.Test("generated-requests", List.of(clients), List.of(), Span.NONE)));
   }
 }

@@ -4,18 +4,13 @@ import dev.dedalus.advice.compare.EditComparison;
 import dev.dedalus.advice.compare.Verdict;
 import dev.dedalus.advice.edit.CandidateEdit;
 import dev.dedalus.advice.edit.Names;
-import dev.dedalus.placement.Placement;
 import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.ScriptedTest;
-import dev.dedalus.semantics.check.Checker;
-import dev.dedalus.semantics.check.TestVariants;
 import dev.dedalus.testing.TestRunner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Compares edited programs with their original, and runs the program's own tests and a fault search
@@ -31,12 +26,7 @@ final class EditTester {
   private final EditFaultSearch faultSearch;
   private final Map<String, Boolean> passedBefore = new HashMap<>();
 
-  /** A test, and the program with the test's parameters. */
-  private record Case(CheckedProgram program, ScriptedTest script) {
-    String name() {
-      return script.name();
-    }
-  }
+
 
   sealed interface Result {}
 
@@ -61,7 +51,7 @@ final class EditTester {
       return new Passed(new Advice.Effects(differences, List.of(), notes));
     }
     List<String> passing = new ArrayList<>();
-    for (Case test : cases(edit.program())) {
+    for (TestCase test : TestCase.of(edit.program())) {
       if (passes(test)) {
         passing.add(test.name());
       } else if (passedBefore.computeIfAbsent(test.name(), this::passesUnedited)) {
@@ -93,24 +83,20 @@ final class EditTester {
       }
     }
     return faultSearch
-        .newFailure(edit.program())
+        .newFailure(edit.program(), notes::add)
         .<Result>map(Failed::new)
         .orElseGet(() -> new Passed(new Advice.Effects(differences, history, notes)));
   }
 
   private boolean passesUnedited(String name) {
-    return cases(original).stream().filter(test -> test.name().equals(name)).allMatch(this::passes);
+    return TestCase.of(original).stream().filter(test -> test.name().equals(name)).allMatch(this::passes);
   }
 
-  private static List<Case> cases(CheckedProgram program) {
-    return Stream.concat(Stream.of(program), TestVariants.of(program).stream())
-        .flatMap(variant -> Checker.tests(variant).stream().map(test -> new Case(variant, test)))
-        .toList();
-  }
 
-  private boolean passes(Case test) {
+
+  private boolean passes(TestCase test) {
     return TestRunner.run(
-            Placement.asWritten(test.program()),
+            test.placement(),
             test.script(),
             1,
             SEEDS,

@@ -9,9 +9,7 @@ import dev.dedalus.cost.Traffic;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.PlanHash;
 import dev.dedalus.plan.Prediction;
-import dev.dedalus.plan.ProgramText;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.rewrite.Refusal;
@@ -129,20 +127,7 @@ public record PlanningProblem(
   }
 
   Plan plan(Replay replay, List<Refusal> refusals, int routers, Prediction predicted) {
-    Placement placement = replay.placement();
-    String text = ProgramText.of(program);
-    return new Plan(
-        PlanHash.of(text, replay.steps(), placement, routers),
-        text,
-        goals,
-        workload,
-        replay.steps(),
-        Stream.concat(dropped.truncation().stream(), refusals.stream())
-            .distinct()
-            .limit(Refusals.MOST)
-            .toList(),
-        placement,
-        routers,
-        predicted);
+    return Plan.of(program, workload, goals, replay, routers, predicted)
+        .withRefusals(Stream.concat(dropped.truncation().stream(), refusals.stream()).distinct().limit(Refusals.MOST).toList());
   }
 }
