@@ -128,7 +128,11 @@ final class CheckCommand implements Callable<Integer> {
   private String advice(ReadResult reading) {
     List<String> components =
         EditableTexts.of(reading, parameters.keySet())
-            .map(texts -> Adviser.improvable(reading.inputs().orElseThrow().program(), texts))
+            .map(texts ->
+                Adviser.improvable(
+                    reading.inputs().orElseThrow().program(),
+                    reading.inputs().orElseThrow().workload(),
+                    texts))
             .orElse(List.of());
     return components.isEmpty()
         ? ""

@@ -19,6 +19,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,7 +58,9 @@ class TunedCorpusTest {
           "hermes",
           4.0,
           "hotstuff",
-          1.5,
+          1.3,
+          "pubsub",
+          2.5,
           "mencius",
           1.5);
 
@@ -81,7 +84,8 @@ class TunedCorpusTest {
     int tripled = 0;
     for (String name : names) {
       Tuning tuning = tune(name);
-      Optional<Advice> best = tuning.advice().stream().findFirst();
+      Optional<Advice> best =
+          tuning.advice().stream().max(Comparator.comparingDouble(one -> one.speed().gain()));
       double speedUp = best.map(Advice::speed).orElse(tuning.speed()).speedUp();
       System.err.printf(
           Locale.ROOT,

@@ -5,9 +5,12 @@ import dev.dedalus.advice.edit.CandidateEdit;
 import dev.dedalus.advice.edit.CandidateEdits;
 import dev.dedalus.advice.source.ProgramTexts;
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.evaluate.StepException;
+import dev.dedalus.function.FunctionException;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
+import dev.dedalus.plan.Workload;
 import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.planner.search.Planner;
 import dev.dedalus.planner.search.PlanningStoppedException;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
@@ -97,10 +101,34 @@ public final class Adviser {
   }
 
   /**
-   * Names the components that an edit may divide among more nodes, without planning or testing it.
+   * Names the busiest components if a single edit lets each of them be partitioned. It simulates
+   * the unoptimized program once, and neither plans nor tests an edit.
    */
-  public static List<String> improvable(CheckedProgram program, ProgramTexts texts) {
-    return CandidateEdits.improvable(CandidateEdit.of(program, texts));
+  public static List<String> improvable(
+      CheckedProgram program, Workload workload, ProgramTexts texts) {
+    CandidateEdit start = CandidateEdit.of(program, texts);
+    List<String> editable = CandidateEdits.improvable(start);
+    if (editable.isEmpty() || program.service().isPresent()) {
+      return editable;
+    }
+    try {
+      Map<String, Double> loads =
+          Planner.base(program, workload, Goals.NONE).predicted().loadMicrosPerRequest();
+      List<String> whole =
+          program.components().stream()
+              .map(Component::name)
+              .filter(name -> !CandidateEdits.isPartitionable(start, name))
+              .toList();
+      double most =
+          whole.stream().mapToDouble(name -> loads.getOrDefault(name, 0.0)).max().orElse(0);
+      List<String> busiest =
+          whole.stream()
+              .filter(name -> EditSearch.GAIN_MIN * loads.getOrDefault(name, 0.0) >= most)
+              .toList();
+      return editable.containsAll(busiest) ? busiest : List.of();
+    } catch (StepException | FunctionException failed) {
+      return List.of();
+    }
   }
 
   private static boolean finishes(Runnable work) {
@@ -129,12 +157,15 @@ public final class Adviser {
       List<Planned> ranked, CancellationToken cancellation, Consumer<String> progress) {
     EditTester tester = new EditTester(plan.program(), cancellation);
     int checks = 0;
-    for (Planned candidate : ranked) {
+    for (Planned candidate :
+        ranked.stream().sorted(Comparator.comparing(one -> one.edit().isClaim())).toList()) {
       CandidateEdit edit = candidate.edit();
       Advice.Speed speed = speed(candidate.plan(), candidate.throughput());
-      if (checks == CHECKS_MAX
-          || speed.gain() < EditSearch.GAIN_MIN
-          || !addsChoice(edit, !edit.differences().isEmpty())) {
+      boolean isWorthChecking =
+          edit.isClaim()
+              ? beatsAll(speed)
+              : checks < CHECKS_MAX && addsChoice(edit, !edit.differences().isEmpty());
+      if (speed.gain() < EditSearch.GAIN_MIN || !isWorthChecking) {
         continue;
       }
       checks++;
@@ -168,6 +199,12 @@ public final class Adviser {
                 better -> better.includes(edit) || better.changes().size() < edit.changes().size());
   }
 
+  /** An unproved claim comes last, and only if it is clearly faster than every other edit. */
+  private boolean beatsAll(Advice.Speed speed) {
+    return offered.stream()
+        .allMatch(one -> speed.gain() >= EditSearch.GAIN_MIN * one.advice().speed().gain());
+  }
+
   private void offer(Planned candidate, Advice.Speed speed, Advice.Effects effects) {
     CandidateEdit edit = candidate.edit();
     Advice advice =
@@ -179,7 +216,7 @@ public final class Adviser {
             StoredData.describe(plan, candidate.plan()),
             edit.editable().textsChangedFrom(original.editable()),
             edit.editable().parametersChangedFrom(original.editable()));
-    if (addsChoice(edit, advice.needsReview())) {
+    if (edit.isClaim() || addsChoice(edit, advice.needsReview())) {
       offered.add(new Offered(edit, advice));
     }
   }
@@ -197,8 +234,10 @@ public final class Adviser {
         plan,
         speed(plan, plan.predicted().throughputPerSecond()),
         offered.stream()
+            .sorted(
+                Comparator.comparing((Offered one) -> one.edit().isClaim())
+                    .thenComparingDouble(one -> -one.advice().speed().gain()))
             .map(Offered::advice)
-            .sorted(Comparator.comparingDouble(one -> -one.speed().gain()))
             .toList(),
         List.copyOf(rejected.values()),
         offered.isEmpty() ? CandidateEdits.ideas(original) : List.of(),

@@ -1,8 +1,4 @@
 package dev.dedalus.advice;
-import java.util.function.Predicate;
-import java.util.function.Consumer;
-import java.util.HashSet;
-import java.util.Set;
 
 import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.semantics.CheckedProgram;
@@ -17,11 +13,15 @@ import dev.dedalus.syntax.Term;
 import dev.dedalus.testing.Explorer;
 import dev.dedalus.value.Value;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,7 +42,7 @@ final class EditFaultSearch {
   private final CheckedProgram original;
   private final CancellationToken cancellation;
   private final List<ScriptEvent.Template> templates;
-  
+
   /** The checks that the original fails too, by test. */
   private final Map<String, Set<String>> failedBefore = new HashMap<>();
 
@@ -83,10 +83,13 @@ final class EditFaultSearch {
     List<TestCase> own = TestCase.of(edited);
     for (TestCase test : own) {
       String subject = "the test `" + test.name() + "`";
-      Optional<String> reason = newFailure(test,
-          () -> TestCase.of(original).stream().filter(one -> one.name().equals(test.name())),
-          STEPS_MAX / own.size(),
-          () -> notes.accept("A fault search fails " + subject + " with and without the edit."));
+      Optional<String> reason =
+          newFailure(
+              test,
+              () -> TestCase.of(original).stream().filter(one -> one.name().equals(test.name())),
+              STEPS_MAX / own.size(),
+              () ->
+                  notes.accept("A fault search fails " + subject + " with and without the edit."));
       if (reason.isPresent()) {
         return Optional.of("a fault search fails " + subject + ": " + reason.get());
       }
@@ -97,12 +100,20 @@ final class EditFaultSearch {
             .map(reason -> "a fault search with generated requests fails: " + reason);
   }
 
-  private Optional<String> newFailure(TestCase test, Supplier<Stream<TestCase>> unedited, long steps, Runnable bothFail) {
+  private Optional<String> newFailure(
+      TestCase test, Supplier<Stream<TestCase>> unedited, long steps, Runnable bothFail) {
     Set<String> known = failedBefore.computeIfAbsent(test.name(), _ -> new HashSet<>());
     Predicate<String> originalFails =
-        check -> unedited.get().anyMatch(one -> search(one, ORIGINAL_FACTOR * steps, Predicate.not(check::equals)).isPresent());
+        check ->
+            unedited
+                .get()
+                .anyMatch(one ->
+                    search(one, ORIGINAL_FACTOR * steps, Predicate.not(check::equals)).isPresent());
     Optional<String> reason =
-        search(test, steps, check -> known.contains(check) || (originalFails.test(check) && known.add(check)));
+        search(
+            test,
+            steps,
+            check -> known.contains(check) || (originalFails.test(check) && known.add(check)));
     if (!known.isEmpty()) {
       bothFail.run();
     }
@@ -110,7 +121,8 @@ final class EditFaultSearch {
   }
 
   private Optional<String> search(TestCase test, long steps, Predicate<String> isKnown) {
-    return Explorer.findFailure(test.placement(), test.script(), steps, cancellation::throwIfCancelled, isKnown);
+    return Explorer.findFailure(
+        test.placement(), test.script(), steps, cancellation::throwIfCancelled, isKnown);
   }
 
   /**
@@ -120,6 +132,10 @@ final class EditFaultSearch {
     ScriptEvent clients =
         new ScriptEvent(
             OptionalInt.empty(), new ScriptEvent.Clients(2, 3, true, templates), Span.NONE);
-    return new TestCase(program, Checker.test(program, new Declaration.Test("generated-requests", List.of(clients), List.of(), Span.NONE)));
+    return new TestCase(
+        program,
+        Checker.test(
+            program,
+            new Declaration.Test("generated-requests", List.of(clients), List.of(), Span.NONE)));
   }
 }

@@ -26,8 +26,6 @@ final class EditTester {
   private final EditFaultSearch faultSearch;
   private final Map<String, Boolean> passedBefore = new HashMap<>();
 
-
-
   sealed interface Result {}
 
   record Passed(Advice.Effects effects) implements Result {}
@@ -89,18 +87,14 @@ final class EditTester {
   }
 
   private boolean passesUnedited(String name) {
-    return TestCase.of(original).stream().filter(test -> test.name().equals(name)).allMatch(this::passes);
+    return TestCase.of(original).stream()
+        .filter(test -> test.name().equals(name))
+        .allMatch(this::passes);
   }
-
-
 
   private boolean passes(TestCase test) {
     return TestRunner.run(
-            test.placement(),
-            test.script(),
-            1,
-            SEEDS,
-            _ -> cancellation.throwIfCancelled())
+            test.placement(), test.script(), 1, SEEDS, _ -> cancellation.throwIfCancelled())
         .failure()
         .isEmpty();
   }

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param plan the best plan of the unedited program, within the budget that all edits get
  * @param speed the prediction of that plan
- * @param advice the best edit first
+ * @param advice the fastest edit first, but an unproved claim last
  * @param rejected faster edits that failed a check
  * @param ideas changes of requests that could help, as sentences
  * @param isComplete false if the time ran out

@@ -79,6 +79,40 @@ class AdviserTest {
   }
 
   @Test
+  @Tag("slow-tune")
+  void anUnprovedClaimFollowsTheOtherEdits() throws IOException {
+    List<Advice> advice = tune(Files.readString(Path.of("../corpus/caspaxos.ded"))).advice();
+    assertTrue(advice.size() > 1, advice::toString);
+    assertTrue(
+        advice.subList(0, advice.size() - 1).stream()
+            .noneMatch(one -> one.change().contains("sharded by")),
+        advice::toString);
+  }
+
+  @Test
+  void hintsOnlyIfEveryBusyComponentHasAnEdit() throws IOException {
+    assertEquals(List.of("books"), hint(read("invoices")));
+    String audit =
+        """
+        request survey(id: int) -> counted;
+        reply counted(id: int, n: int);
+        component audit {
+          wide(c, id, i) :- survey(c, id), i in 1..200.
+          counted@c(id, n) :~ wide(c, id, 1), self::clock(n, _).
+        }
+        """;
+    assertEquals(List.of(), hint(read("invoices") + audit));
+  }
+
+  private static List<String> hint(String text) {
+    CheckedProgram program =
+        Checker.check(Parser.parse("program", text).program().orElseThrow(), Map.of())
+            .program()
+            .orElseThrow();
+    return Adviser.improvable(program, Workload.equalShares(program), ProgramTexts.of(program));
+  }
+
+  @Test
   void mentionsAMissingFieldInWords() throws IOException {
     assertTrue(
         tune(read("queue"))

@@ -34,6 +34,11 @@ public record CandidateEdit(EditableProgram editable, List<Change> changes, bool
     return changes.stream().map(Change::summary).collect(Collectors.joining("; "));
   }
 
+  /** Whether some step rests on an unproved claim. */
+  public boolean isClaim() {
+    return changes.stream().anyMatch(Change::isClaim);
+  }
+
   /** The known differences of all steps. */
   public List<String> differences() {
     return changes.stream().flatMap(change -> change.differences().stream()).distinct().toList();

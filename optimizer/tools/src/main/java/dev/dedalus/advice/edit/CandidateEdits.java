@@ -31,17 +31,18 @@ public final class CandidateEdits {
     return found;
   }
 
-  /** Names the components whose rules an edit may divide among more nodes. */
+  /** Names the components that a single edit makes partitionable. */
   public static List<String> improvable(CandidateEdit start) {
     CheckedProgram program = start.program();
     return program.components().stream()
         .filter(component -> !component.rules().isEmpty())
         .map(Component::name)
         .filter(component ->
-            !(program.service().isPresent()
-                    ? ShardKeys.candidates(start)
-                    : ofRules(start, component))
-                .isEmpty())
+            program.service().isPresent()
+                ? !ShardKeys.candidates(start).isEmpty()
+                : !isPartitionable(start, component)
+                    && ofRules(start, component).stream()
+                        .anyMatch(edit -> isPartitionable(edit, component)))
         .toList();
   }
 
@@ -94,7 +95,8 @@ public final class CandidateEdits {
         .toList();
   }
 
-  private static boolean isPartitionable(CandidateEdit edit, String component) {
+  /** Whether all rules of a component agree on a key. */
+  public static boolean isPartitionable(CandidateEdit edit, String component) {
     return allows("co-hash-partitioning", edit, component);
   }
 

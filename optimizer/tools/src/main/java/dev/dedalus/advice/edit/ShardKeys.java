@@ -99,8 +99,8 @@ final class ShardKeys {
       notes.add(
           "A reply contains a counter's number. If shards may repeat it, declare its column `per shard`.");
     }
-    return start.with(
-        sharded, new Change("declare `sharded by " + key.name() + "`", differences, notes));
+    String summary = "declare `sharded by " + key.name() + "`";
+    return start.with(sharded, new Change(summary, summary, differences, notes, true));
   }
 
   private Declaration sharded(Declaration declaration) {
