@@ -567,7 +567,7 @@ class MonotoneDecouplingTest {
   void doesNotMoveWhatForwardsAway() {
     RewriteTrial trial = trial(COUNTING).apply(COUNTER);
     assertEquals(
-        "s1.1 forwards the state of another part, so it cannot move",
+        "s1.1 (from line 13) forwards the state of another part, so it cannot move",
         trial.refusalMessage(
             Step.moving("functional-decoupling", "desk", List.of("s1.1"), "between")));
   }

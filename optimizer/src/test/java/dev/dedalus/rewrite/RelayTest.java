@@ -94,7 +94,7 @@ class RelayTest {
         }
         """;
     assertEquals(
-        "s1.1 and s1.2 were generated together and must stay in the same part",
+        "s1.1 (from line 7) and s1.2 (from line 6) were generated together and must stay in the same part",
         RewriteTrial.of(program)
             .apply(RELAY)
             .refusalMessage(

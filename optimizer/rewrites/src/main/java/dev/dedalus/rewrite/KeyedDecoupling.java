@@ -65,7 +65,11 @@ final class KeyedDecoupling implements Rewrite.GatedDecoupling {
       // The number only names the generated rules.
       Placement after = rewrite(placement, step, Integer.MAX_VALUE);
       Gate gate = after.gates().getLast();
-      require(step, SharedInputs.checkClock(EdbRelations.of(after, after.part(gate.from()))));
+      Optional<Violation> clock =
+          SharedInputs.checkClock(EdbRelations.of(after, after.part(gate.from())));
+      if (clock.isPresent()) {
+        return GeneratedRuleNames.replace(RefusedException.of(step, clock.get()).refusal(), after);
+      }
       SequencedMap<String, List<String>> claims = split.claims();
       claims.put("shared", List.copyOf(arrivals(split)));
       claims.put("forwarded", List.copyOf(split.returned()));

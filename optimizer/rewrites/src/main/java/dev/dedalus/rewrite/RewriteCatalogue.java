@@ -59,7 +59,7 @@ public final class RewriteCatalogue {
     RewriteResult result = applyStored(placement, step, number);
     return result instanceof RewriteResult.Applied(Placement after, AppliedStep applied)
         ? FirstStepLoss.check(after)
-            .map(violation -> RefusedException.of(applied.step(), violation).refusal())
+            .map(violation -> refusal(applied, violation, after))
             .<RewriteResult>map(RewriteResult.Refused::new)
             .orElse(result)
         : result;
@@ -90,13 +90,19 @@ public final class RewriteCatalogue {
     }
     Step complete = rewrite.get().complete(placement, step);
     return switch (rewrite.get().precondition(placement, complete)) {
-      case Refusal refusal -> new RewriteResult.Refused(refusal);
+      case Refusal refusal ->
+          new RewriteResult.Refused(GeneratedRuleNames.annotate(refusal, placement));
       case Evidence evidence ->
           outcome(
               placement,
               rewrite.get().rewrite(placement, complete, number),
               new AppliedStep(complete, evidence));
     };
+  }
+
+  private static Refusal refusal(AppliedStep applied, Violation violation, Placement after) {
+    return GeneratedRuleNames.replace(
+        RefusedException.of(applied.step(), violation).refusal(), after);
   }
 
   private static RewriteResult wrongStep(Step step, String message) {
@@ -118,7 +124,7 @@ public final class RewriteCatalogue {
     return Readiness.check(after)
         .or(() -> StopDelay.check(after))
         .or(() -> checkNewGate(before, after))
-        .map(violation -> RefusedException.of(applied.step(), violation).refusal())
+        .map(violation -> refusal(applied, violation, after))
         .or(() -> ClockReaders.afterStep(before, applied.step(), after))
         .<RewriteResult>map(RewriteResult.Refused::new)
         .orElseGet(() -> new RewriteResult.Applied(after, applied));

@@ -10,6 +10,7 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -53,11 +54,31 @@ class ObstacleSearchTest {
   @Test
   void saysWhetherAKeyedGateCanSeparateTheCounter() {
     assertEquals(
-        "a keyed gate can separate them, but this plan does not use it",
+        "a keyed gate could move them to a part of their own, which would be sequential too",
         obstacles(NUMBERED.formatted("")).getFirst().details().getLast());
     String range = "ask@v(s, x) :~ begin(s, _, id, x), k in 0..id, k > 7, voter(v).";
     String refused = obstacles(NUMBERED.formatted(range)).getFirst().details().getLast();
     assertTrue(refused.startsWith("a keyed gate cannot separate them: r8 has a range"), refused);
+  }
+
+  @Test
+  void anAggregateByTheAssumedKeyIsNoObstacle() {
+    String program =
+        """
+        program quotas;
+        request take(id: int, tenant: string) -> got;
+        reply got(id: int, n: int, at: int);
+        component quota {
+          table used(tenant: string, n: int) key (tenant) keep max(n);
+          turn(t, c, id, index(; t))      :- take(c, id, t).
+          given(t, c, id, n + i + 1, now) :- turn(t, c, id, i), used(t, n else 0), self::clock(now, _).
+          used(t, n)                      :+ given(t, _, _, n, _).
+          got@c(id, n, at)                :~ given(_, c, id, n, at).
+        }
+        """;
+    Obstacle obstacle = obstacles(program).getFirst();
+    assertEquals(List.of("line 7"), obstacle.causes().stream().map(Obstacle.Cause::lines).toList());
+    assertEquals(Optional.of("`tenant` of `take`"), obstacle.key());
   }
 
   @Test

@@ -1,11 +1,18 @@
 package dev.dedalus.planner.candidates;
 
+import dev.dedalus.analysis.FunctionalDependencies;
+import dev.dedalus.analysis.KeyInference;
 import dev.dedalus.analysis.Watermarks;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.rewrite.Refusal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The partitioning rewrites that the search considers for a part. */
 public final class Partitionings {
@@ -22,6 +29,8 @@ public final class Partitionings {
 
   /** The rewrites in the order of preference. */
   public static final List<String> ALL = List.of(BY_KEY, WITH_WATERMARKS, BEHIND_GATE, STATELESS);
+
+  private static final int OTHER_KEYS_MAX = 16;
 
   private Partitionings() {}
 
@@ -43,5 +52,27 @@ public final class Partitionings {
     return rewrite.equals(WITH_WATERMARKS)
         ? Watermarks.readByForget(placement, part).eligible().remainder()
         : part;
+  }
+
+  /**
+   * Returns other keys than inference prefers, each for one relation, from which the rest follows.
+   */
+  public static Stream<SortedMap<String, List<String>>> otherKeys(
+      Placement placement, Part part, String rewrite) {
+    return KeyInference.others(
+            placement,
+            keyedRules(placement, part, rewrite),
+            () -> FunctionalDependencies.of(placement))
+        .stream()
+        .limit(OTHER_KEYS_MAX)
+        .map(key -> new TreeMap<>(Map.of(key.getKey(), List.of(key.getValue()))));
+  }
+
+  /**
+   * Whether the inferred key is longer than the group of an aggregate, so that a shorter one may
+   * do.
+   */
+  public static boolean isKeyTooLong(Refusal refusal) {
+    return refusal.condition().equals("group");
   }
 }

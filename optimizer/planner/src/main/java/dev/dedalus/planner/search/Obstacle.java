@@ -10,9 +10,11 @@ import java.util.stream.Stream;
  * The rules without which a part could be partitioned.
  *
  * @param causes the rules, grouped by their reason, with the most work first
+ * @param key the key on which the other rules agree
  * @param gate why no keyed gate separates the rules, if they maintain a counter or read the clock
  */
-public record Obstacle(String part, List<Cause> causes, Optional<String> gate) {
+public record Obstacle(
+    String part, List<Cause> causes, Optional<String> key, Optional<String> gate) {
   /** A longer list would not fit a condition's message. */
   private static final int CAUSES_SHOWN = 6;
 
@@ -52,9 +54,14 @@ public record Obstacle(String part, List<Cause> causes, Optional<String> gate) {
             percent(causes.stream().mapToDouble(Cause::share).sum()));
   }
 
-  /** One line for each cause, and one about the keyed gate. */
+  /** One line for each cause, and one each about the key and the keyed gate. */
   public List<String> details() {
-    return Stream.concat(causeLines(), gate.stream()).toList();
+    return Stream.concat(causeLines(), remarks()).toList();
+  }
+
+  private Stream<String> remarks() {
+    return Stream.concat(
+        key.map("the other rules agree on the key "::concat).stream(), gate.stream());
   }
 
   private Stream<String> causeLines() {
@@ -70,7 +77,7 @@ public record Obstacle(String part, List<Cause> causes, Optional<String> gate) {
             .limit(CAUSES_SHOWN)
             .collect(
                 Collectors.joining("; ", ": ", causes.size() > CAUSES_SHOWN ? "; and others" : ""))
-        + gate.map("; "::concat).orElse("");
+        + remarks().map("; "::concat).collect(Collectors.joining());
   }
 
   private static String percent(double share) {

@@ -29,7 +29,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -114,7 +116,7 @@ public final class ObstacleSearch {
             rules(place).stream().mapToDouble(rule -> shares.getOrDefault(rule.id(), 0.0)).sum();
     List<String> places =
         written.keySet().stream().sorted(Comparator.comparingDouble(share)).toList();
-    if (isPartitionable(places) || allows(Partitionings.STATELESS, part)) {
+    if (isPartitionable(places) || partitioning(Partitionings.STATELESS, part).isPresent()) {
       return Optional.empty();
     }
     List<Obstacle.Cause> causes = new ArrayList<>();
@@ -130,9 +132,12 @@ public final class ObstacleSearch {
                     same.stream().map(this::span).toList(),
                     same.stream().mapToDouble(share).sum())));
     causes.sort(Comparator.comparingDouble(Obstacle.Cause::share).reversed());
+    List<String> kept = places.stream().filter(place -> !removed.contains(place)).toList();
     return causes.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Obstacle(part.name(), causes, gate(removed)));
+        : Optional.of(
+            new Obstacle(
+                part.name(), causes, partitioning(kept).flatMap(this::key), gate(removed)));
   }
 
   /** A keyed gate usually overcomes a counter or the clock. Says why this one remains. */
@@ -157,7 +162,7 @@ public final class ObstacleSearch {
                 ? "a keyed gate cannot separate them: "
                     + refusal.message()
                     + (refusal.line() == 0 ? "" : " (line " + refusal.line() + ")")
-                : "a keyed gate can separate them, but this plan does not use it");
+                : "a keyed gate could move them to a part of their own, which would be sequential too");
   }
 
   private boolean isCounterOrClock(String name) {
@@ -170,6 +175,10 @@ public final class ObstacleSearch {
   }
 
   private boolean isPartitionable(List<String> places) {
+    return partitioning(places).isPresent();
+  }
+
+  private Optional<Step> partitioning(List<String> places) {
     task.cancellation().throwIfCancelled();
     Set<String> ids = new HashSet<>();
     Set<String> used = new HashSet<>();
@@ -186,22 +195,55 @@ public final class ObstacleSearch {
                             ? ids.contains(rule.id())
                             : used.contains(GeneratedNames.shown(rule.rule().head().relation()))))
                 .toList());
-    return PARTITIONINGS.stream().anyMatch(rewrite -> allows(rewrite, rest));
+    return PARTITIONINGS.stream()
+        .flatMap(rewrite -> partitioning(rewrite, rest).stream())
+        .findFirst();
   }
 
-  private boolean allows(String name, Part rest) {
+  /** Returns a step that partitions some of the part's rules, if there is one. */
+  private Optional<Step> partitioning(String name, Part rest) {
     Placement reduced =
         placement.with(
             placement.generated(),
             placement.parts().stream()
                 .map(other -> other.name().equals(part.name()) ? rest : other)
                 .toList());
+    if (reduced.observesSteps(rest)) {
+      return Optional.empty();
+    }
     Rewrite rewrite = RewriteCatalogue.find(name).orElseThrow();
-    Step step = rewrite.complete(reduced, Step.partitioning(name, part.name(), new TreeMap<>(), 2));
-    return !reduced.observesSteps(rest)
-        && rewrite.precondition(reduced, step) instanceof Evidence
-        && !spread.hasHotKey(
-            part.name(), rewrite.rewrite(reduced, step, 1).part(part.name()).distribution());
+    Function<SortedMap<String, List<String>>, Step> withKeys =
+        keys -> rewrite.complete(reduced, Step.partitioning(name, part.name(), keys, 2));
+    Step inferred = withKeys.apply(new TreeMap<>());
+    Stream<Step> admissible =
+        switch (rewrite.precondition(reduced, inferred)) {
+          case Evidence _ -> Stream.of(inferred);
+          case Refusal refusal ->
+              Partitionings.isKeyTooLong(refusal)
+                  ? Partitionings.otherKeys(reduced, rest, name)
+                      .map(withKeys)
+                      .filter(step -> rewrite.precondition(reduced, step) instanceof Evidence)
+                  : Stream.empty();
+        };
+    return admissible
+        .filter(step ->
+            !spread.hasHotKey(
+                part.name(), rewrite.rewrite(reduced, step, 1).part(part.name()).distribution()))
+        .findFirst();
+  }
+
+  /** Names a step's key by the columns of a request, or else of another declared relation. */
+  private Optional<String> key(Step step) {
+    return step.keys().entrySet().stream()
+        .filter(key ->
+            GeneratedNames.isWritten(key.getKey())
+                && !key.getValue().isEmpty()
+                && key.getValue().stream().noneMatch(term -> term.contains("#")))
+        .min(
+            Comparator.comparing(key ->
+                placement.relation(part.component(), key.getKey()).orElseThrow().kind()
+                    != Relation.Kind.REQUEST))
+        .map(key -> "`%s` of `%s`".formatted(String.join(", ", key.getValue()), key.getKey()));
   }
 
   private String reason(String place) {

@@ -1,8 +1,6 @@
 package dev.dedalus.planner.search;
 
-import dev.dedalus.analysis.FunctionalDependencies;
 import dev.dedalus.analysis.KeyFlow;
-import dev.dedalus.analysis.KeyInference;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Gate;
@@ -35,7 +33,7 @@ final class PartSplits {
   static final String UNKNOWN_CLIENTS = "clients";
 
   private static final int PROBED_PARTITIONS = 2;
-  private static final int OTHER_KEYS_MAX = 16;
+
   private static final int ALIGNED_ROUTES_MAX = 8;
 
   private final PlanningProblem task;
@@ -252,7 +250,8 @@ final class PartSplits {
         List<Refusal> reasons = new ArrayList<>();
         Optional<Way> way = way(part, rewrite, new TreeMap<>(), reasons::add);
         // A computed key has only the first term that fits, which is often the client.
-        if (reasons.contains(unknownClients(Step.on(rewrite, part.name())))) {
+        if (reasons.contains(unknownClients(Step.on(rewrite, part.name())))
+            || reasons.stream().anyMatch(Partitionings::isKeyTooLong)) {
           way = others(part, rewrite).findFirst();
         }
         if (way.isPresent()) {
@@ -281,16 +280,8 @@ final class PartSplits {
   }
 
   private Stream<Way> others(Part part, String rewrite) {
-    Placement placement = replay.placement();
-    Part keyed = Partitionings.keyedRules(placement, part, rewrite);
-    return KeyInference.others(placement, keyed, () -> FunctionalDependencies.of(placement))
-        .stream()
-        .limit(OTHER_KEYS_MAX)
-        .flatMap(key -> {
-          SortedMap<String, List<String>> keys = new TreeMap<>();
-          keys.put(key.getKey(), List.of(key.getValue()));
-          return way(part, rewrite, keys, refusal -> {}).stream();
-        });
+    return Partitionings.otherKeys(replay.placement(), part, rewrite)
+        .flatMap(keys -> way(part, rewrite, keys, refusal -> {}).stream());
   }
 
   private Optional<Way> way(
