@@ -1147,6 +1147,29 @@ spec:
                       maximum: 1000000.0
                       minimum: 1.0
                       type: integer
+                    fields:
+                      additionalProperties:
+                        properties:
+                          from:
+                            description: "The column of an earlier reply whose value the field takes, such as a token. The request's other fields repeat those of the request that got this reply."
+                            type: string
+                          unique:
+                            description: "If true, each request has a new value, as with the id of an order."
+                            type: boolean
+                          values:
+                            description: "The number of distinct values. The default is 10,000 for a string or a shard key, and 1,000 for an integer. Values of type `bytes` do not recur by default."
+                            maximum: 1.0E7
+                            minimum: 1.0
+                            type: integer
+                          zipf:
+                            description: "The skew of the `values`, as the exponent of a Zipfian distribution, such as 0.99. If omitted, all values are equally frequent."
+                            maximum: 4.0
+                            minimum: 0.0
+                            type: number
+                        type: object
+                      description: "The values of the requests' fields, by the name of a field in all requests, or by `REQUEST.FIELD`. Set one of `values`, `unique` and `from` for each. The planner and `dedalus bench` generate requests accordingly."
+                      maxProperties: 256
+                      type: object
                     requests:
                       description: "The request types that clients send, each listed once. If the list is empty, the planner assumes equal shares of all request types in the program."
                       items:
@@ -1177,6 +1200,24 @@ spec:
                       x-kubernetes-list-map-keys:
                         - name
                       maxItems: 1000
+                    setup:
+                      description: "The requests that precede the workload, in order, such as those that fill a table or subscribe to a topic. Only the planner's simulation and `dedalus bench` send them. If omitted, the program's tests determine them."
+                      items:
+                        properties:
+                          count:
+                            description: "The number of requests. They take the values of their fields in order, so as many requests as a key has values store each key once."
+                            maximum: 1.0E7
+                            minimum: 0.0
+                            type: integer
+                          name:
+                            description: "The name of the request, as the program declares it."
+                            type: string
+                        required:
+                          - count
+                          - name
+                        type: object
+                      maxItems: 16
+                      type: array
                     transport:
                       description: "How most clients send requests: `Http` for one call each, `Batches` as the clients for Go and Python do, or `Binary` as the Java client does. The planner divides the pods between routers and nodes accordingly, and `dedalus bench` sends such load. Routers accept all three in any case. If omitted, the planner assumes `Binary`, which costs least."
                       enum:

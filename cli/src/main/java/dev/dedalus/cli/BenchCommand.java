@@ -54,10 +54,7 @@ import picocli.CommandLine.Option;
       "  dedalus bench --requests 1000000 crds/samples/voting-small.yaml",
       "  dedalus bench --transport Http --url http://localhost:8080 crds/samples/store.yaml",
       "",
-      "The command checks every reply against its request, and does not restart a process"
-          + " that dies. The manifest's workload determines the kinds and sizes of the requests."
-          + " Strings are drawn from 10,000 values, so that a store stops growing. WALs are"
-          + " temporary files.",
+      "The command checks that each request gets one of its declared replies, and does not restart a process that dies. The manifest's workload determines the kinds, sizes and values of the requests, as it does for the planner. Its setup precedes the warm-up, except with --url and --requests. WALs are temporary files.",
       "",
       "Closed loop: Compare only runs with the same --outstanding, because the cost of a"
           + " request depends on how many requests share a step. With `sharded by`, the baseline"
@@ -74,11 +71,7 @@ import picocli.CommandLine.Option;
           + " of a replicated log to the leader, once that has answered. With single HTTP calls,"
           + " each request in flight has its own connection.",
       "",
-      "Warm-up: It ends when no process has spent more than 0.1 s of the last 2 s compiling."
-          + " A plan with many processes warms up more slowly. With --threads, one JVM compiles the"
-          + " shared code once, and the limit is 0.6 s. The CPU time then covers each node's own"
-          + " threads, but memory and garbage collection cover all nodes. --bind and the options for"
-          + " TLS and access rules cannot be combined with --threads.",
+      "Warm-up: It ends when the throughput of the last 8 s is at most 3 percent above that of the 8 s before, or when the JIT compilers have settled. With --machine or --rate, only the compilers count. With --threads, one JVM compiles the shared code once. The CPU time then covers each node's own threads, but memory and garbage collection cover all nodes. --bind and the options for TLS and access rules cannot be combined with --threads.",
       "",
       "Comparison: --compare starts both sides, and loads them in turn. It prints the ratio"
           + " of the busiest nodes' median CPU time per request, and the predicted throughput ratio."
@@ -95,9 +88,7 @@ import picocli.CommandLine.Option;
           + " loaded at once if their quotas fit together. Choose such a quota, because only then do"
           + " cold CPU caches and other load on the host affect both sides equally.",
       "",
-      "Exits with status 1 if a request was lost, answered too often or answered "
-          + "incorrectly, with status 3 if a node died, and with status 130 if the benchmark was "
-          + "interrupted."
+      "Exits with status 1 if a request got no reply or an undeclared one, with status 3 if a node died, and with status 130 if the benchmark was interrupted."
     })
 final class BenchCommand implements Callable<Integer> {
   private static final int ROUNDS_MAX = 100;
@@ -252,6 +243,7 @@ final class BenchCommand implements Callable<Integer> {
       compare(prepared);
     } else {
       try (BenchedProtocol protocol = start(prepared.plan())) {
+        prepare(prepared, List.of(protocol));
         print(drive(prepared, List.of(protocol)).getFirst());
       }
     }
@@ -276,6 +268,7 @@ final class BenchCommand implements Callable<Integer> {
     List<BenchReport> ofPlan = new ArrayList<>();
     try (BenchedProtocol first = start(base);
         BenchedProtocol second = start(prepared.plan())) {
+      prepare(prepared, List.of(first, second));
       for (int round = 1; round <= rounds && !signal.isTold(); round++) {
         String which = "round " + round + " of " + rounds + ": ";
         List<BenchReport> both = new ArrayList<>();
@@ -319,6 +312,15 @@ final class BenchCommand implements Callable<Integer> {
         ? ThreadedProtocol.start(plan)
         : LocalProtocol.start(
             plan, new RouterAccess(bind.address(), List.of(), security.files()), terminal, signal);
+  }
+
+  private void prepare(ProgramLoader.Prepared prepared, List<BenchedProtocol> protocols)
+      throws CommandException {
+    for (BenchedProtocol protocol : protocols) {
+      if (load.isTimed()) {
+        LoadRun.prepare(protocol.target().as(client), load.mix(prepared.inputs()), terminal);
+      }
+    }
   }
 
   /** Drives what runs, all at the same time. */

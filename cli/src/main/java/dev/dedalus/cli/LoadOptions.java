@@ -1,17 +1,25 @@
 package dev.dedalus.cli;
 
 import dev.dedalus.cli.bench.BenchOptions;
-import dev.dedalus.cli.bench.KeyDistribution;
+import dev.dedalus.cli.bench.ReplyCheck;
 import dev.dedalus.cli.bench.RequestMix;
 import dev.dedalus.cli.running.CpuQuotaSetup;
 import dev.dedalus.cli.running.LoadRun;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.ClientTransport;
+import dev.dedalus.plan.FieldValues;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Workload;
+import dev.dedalus.plan.WorkloadData;
+import dev.dedalus.semantics.Request;
+import dev.dedalus.workload.RequestShape;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import picocli.CommandLine.Option;
 
 /** The options of {@code dedalus bench} that shape its load. */
@@ -32,6 +40,7 @@ final class LoadOptions {
   private static final int OUTSTANDING_OPEN = 4_000;
 
   private static final int SETTLING_SECONDS_MAX = 120;
+  private static final int LEVELING_SECONDS_MAX = 36;
 
   @Option(
       names = "--outstanding",
@@ -72,13 +81,19 @@ final class LoadOptions {
       names = "--warmup",
       paramLabel = "N",
       description =
-          "Minimum warm-up in seconds (default: ${DEFAULT-VALUE}). The warm-up then "
-              + "continues until JIT compilation settles, for up to "
-              + SETTLING_SECONDS_MAX
-              + " more seconds, or "
-              + 2 * SETTLING_SECONDS_MAX
-              + " if --compare loads both sides at once.")
+          "Minimum warm-up in seconds (default: ${DEFAULT-VALUE}). The warm-up then continues until the throughput is level.")
   private int warmup = 3;
+
+  @Option(
+      names = "--warmup-max",
+      paramLabel = "N",
+      description =
+          "Maximum warm-up in seconds (default: "
+              + LEVELING_SECONDS_MAX
+              + " more than --warmup, or "
+              + SETTLING_SECONDS_MAX
+              + " more for each side with --machine).")
+  private Optional<Integer> warmupMax = Optional.empty();
 
   @Option(
       names = "--requests",
@@ -91,8 +106,8 @@ final class LoadOptions {
       names = "--keys",
       paramLabel = "N",
       description =
-          "Number of distinct keys, for a program with `sharded by` (default: "
-              + KeyDistribution.KEYS_DEFAULT
+          "Number of distinct keys, for a program with `sharded by` (default: workload.fields, or "
+              + FieldValues.Recurring.KEYS
               + ").")
   private Optional<Integer> keys = Optional.empty();
 
@@ -127,10 +142,12 @@ final class LoadOptions {
     Ranges.check("--rate", rate, 1, RATE_MAX);
     Ranges.check("--seconds", Optional.of(seconds), 1, Duration.ofDays(1).toSeconds());
     Ranges.check("--warmup", Optional.of(warmup), 0, Duration.ofDays(1).toSeconds());
+    Ranges.check("--warmup-max", warmupMax, 0, Duration.ofDays(1).toSeconds());
     Ranges.check("--requests", requests, 1, REQUESTS_MAX);
-    Ranges.check("--keys", keys, 1, KeyDistribution.KEYS_MAX);
-    if (zipf.filter(given -> !(given >= 0 && given <= KeyDistribution.EXPONENT_MAX)).isPresent()) {
-      throw CommandException.usage("--zipf must be from 0 to " + KeyDistribution.EXPONENT_MAX);
+    Ranges.check("--keys", keys, 1, FieldValues.Recurring.COUNT_MAX);
+    if (zipf.filter(given -> !(given >= 0 && given <= FieldValues.Recurring.ZIPF_MAX))
+        .isPresent()) {
+      throw CommandException.usage("--zipf must be from 0 to " + FieldValues.Recurring.ZIPF_MAX);
     }
     if (transport.isPresent() && ClientTransport.of(transport.get()).isEmpty()) {
       throw CommandException.usage("--transport must be Http, Batches or Binary");
@@ -149,11 +166,47 @@ final class LoadOptions {
   }
 
   RequestMix mix(Inputs inputs) throws CommandException {
-    RequestMix mix =
-        LoadRun.mix(
-            inputs,
-            new KeyDistribution(keys.orElse(KeyDistribution.KEYS_DEFAULT), zipf.orElse(0.0)));
+    RequestMix mix = LoadRun.mix(inputs.program(), withKeys(inputs));
     return transport.flatMap(ClientTransport::of).map(mix::over).orElse(mix);
+  }
+
+  /** Returns the workload with the options for keys. A setup keeps its requests for each key. */
+  private Workload withKeys(Inputs inputs) {
+    Workload workload = inputs.workload();
+    if (keys.isEmpty() && zipf.isEmpty()) {
+      return workload;
+    }
+    WorkloadData data = workload.data();
+    Map<String, Double> growth = new HashMap<>();
+    for (Request request : inputs.program().requests()) {
+      RequestShape shape = RequestShape.of(inputs.program(), request.relation(), 0);
+      String key = shape.shardKey().orElseThrow();
+      FieldValues.Recurring stated =
+          workload.data().of(shape.name(), key).orElse(null)
+                  instanceof FieldValues.Recurring recurring
+              ? recurring
+              : new FieldValues.Recurring(FieldValues.Recurring.KEYS, 0);
+      int count = keys.orElse(stated.count());
+      data =
+          data.with(
+              WorkloadData.key(shape.name(), key),
+              new FieldValues.Recurring(count, zipf.orElse(stated.zipf())));
+      growth.put(shape.name(), (double) count / stated.count());
+    }
+    List<WorkloadData.Setup> setup =
+        data.setup().stream()
+            .map(step ->
+                new WorkloadData.Setup(
+                    step.request(),
+                    (int) Math.round(step.count() * growth.getOrDefault(step.request(), 1.0)),
+                    step.payloadBytes()))
+            .toList();
+    return workload.with(new WorkloadData(data.fields(), setup));
+  }
+
+  /** Whether the run has a setup and a warm-up. */
+  boolean isTimed() {
+    return requests.isEmpty();
   }
 
   /**
@@ -167,12 +220,16 @@ final class LoadOptions {
     int each = outstanding(hasQuotas);
     int most = Math.min(LoadRun.OUTSTANDING_MAX, Math.max(each, OUTSTANDING_OPEN * plan.routers()));
     int times = isCompared && hasQuotas && rate.isEmpty() ? CpuQuotaSetup.partitionsMost(plan) : 1;
-    return options(
+    BenchOptions options =
+        options(
             name,
             plan.steps().isEmpty() ? "base" : "plan",
             plan.workload(),
-            Math.min(most, each * times))
-        .settling(Duration.ofSeconds((long) protocols * SETTLING_SECONDS_MAX));
+            Math.min(most, each * times));
+    // A process under a quota could not catch up on compiling.
+    return hasQuotas
+        ? options.settling(furtherWarmup(protocols * SETTLING_SECONDS_MAX))
+        : leveling(options);
   }
 
   /** Returns the settings for a protocol whose metrics are out of reach. */
@@ -180,11 +237,27 @@ final class LoadOptions {
     return options(inputs.name(), "running", inputs.workload(), outstanding(false));
   }
 
+  /** The throughput of an open loop is level from its start. */
+  private BenchOptions leveling(BenchOptions options) {
+    Duration further = furtherWarmup(LEVELING_SECONDS_MAX);
+    return rate.isPresent() ? options.settling(further) : options.leveling(further);
+  }
+
+  private Duration furtherWarmup(int usualSeconds) {
+    return Duration.ofSeconds(
+        warmupMax.map(most -> Math.max(0, most - warmup)).orElse(usualSeconds));
+  }
+
   private BenchOptions options(String name, String label, Workload workload, int inFlight) {
     int sessions = connections.orElse(BenchOptions.connectionsFor(workload, inFlight));
     BenchOptions timed =
         BenchOptions.of(name, label, inFlight, sessions)
-            .lasting(Duration.ofSeconds(warmup), Duration.ofSeconds(seconds));
+            .lasting(
+                Duration.ofSeconds(Math.min(warmup, warmupMax.orElse(warmup))),
+                Duration.ofSeconds(seconds))
+            .checking(ReplyCheck.DECLARED)
+            // Unique values must differ from those of earlier rounds and runs.
+            .withSeed(new SplittableRandom().nextLong());
     BenchOptions paced = rate.map(timed::offering).orElse(timed);
     return requests.map(paced::sending).orElse(paced);
   }

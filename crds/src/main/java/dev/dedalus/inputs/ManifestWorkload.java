@@ -9,6 +9,7 @@ import dev.dedalus.crds.manifest.ManifestProblem;
 import dev.dedalus.plan.ClientCalls;
 import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Workload;
+import dev.dedalus.plan.WorkloadData;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Request;
@@ -60,6 +61,7 @@ public final class ManifestWorkload {
               "single HTTP calls have no sessions of their own",
               "remove spec.workload.clients"));
     }
+    problems.addAll(ManifestData.check(manifest, program));
     problems.addAll(ManifestSecurity.check(manifest, ServiceContract.permissions(program)));
     List<String> components = program.components().stream().map(Component::name).toList();
     for (String name : manifest.protocol().spec().components().keySet()) {
@@ -79,16 +81,19 @@ public final class ManifestWorkload {
   static Workload of(Manifest manifest, CheckedProgram program) {
     List<RequestShare> shares = manifest.protocol().spec().workload().requests();
     Integer clients = manifest.protocol().spec().workload().clients();
-    return new Workload(
-        shares.isEmpty()
-            ? Workload.equalShares(program).requests()
-            : shares.stream()
-                .map(one ->
-                    new Workload.RequestLoad(
-                        one.name(), one.share(), one.payloadBytes(), isKeyed(one)))
-                .toList(),
-        clients == null ? OptionalInt.empty() : OptionalInt.of(clients),
-        calls(manifest.protocol().spec()));
+    Workload workload =
+        new Workload(
+            shares.isEmpty()
+                ? Workload.equalShares(program).requests()
+                : shares.stream()
+                    .map(one ->
+                        new Workload.RequestLoad(
+                            one.name(), one.share(), one.payloadBytes(), isKeyed(one)))
+                    .toList(),
+            clients == null ? OptionalInt.empty() : OptionalInt.of(clients),
+            calls(manifest.protocol().spec()),
+            WorkloadData.NONE);
+    return ManifestData.addTo(workload, manifest.protocol().spec().workload(), program);
   }
 
   private static boolean isKeyed(RequestShare share) {

@@ -96,7 +96,7 @@ public final class InMemoryRouter implements RowRouter {
         new Submission(
             columns.number(1),
             columns.number(2),
-            type.rows().fields().bytes(row.slice( FIRST_FIELD, row.arity())),
+            type.rows().fields().bytes(row.slice(FIRST_FIELD, row.arity())),
             limits.timeoutMillisDefault(),
             (_, answer) -> requester.accept(outcome(row.get(1), answer)));
     if (waitMillis > 0) {

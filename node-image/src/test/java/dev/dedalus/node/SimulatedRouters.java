@@ -1,5 +1,4 @@
 package dev.dedalus.node;
-import dev.dedalus.router.InMemoryRouter;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import dev.dedalus.history.Operation;
 import dev.dedalus.node.SimulatedMigration.Mistake;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.quota.CreditLedger;
+import dev.dedalus.router.InMemoryRouter;
 import dev.dedalus.router.RouterCore;
 import dev.dedalus.router.request.NodeLinks;
 import dev.dedalus.router.request.RequestTracker;

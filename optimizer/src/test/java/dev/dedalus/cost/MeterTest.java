@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.plan.FieldValues;
 import dev.dedalus.plan.Route;
+import dev.dedalus.plan.WorkloadData;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -66,7 +69,10 @@ class MeterTest {
     Measurement measured =
         Meter.measure(
             store,
-            new Traffic(List.of(new Traffic.Kind("put", 1, 16), new Traffic.Kind("get", 3, 16))));
+            new Traffic(
+                List.of(new Traffic.Kind("put", 1, 16), new Traffic.Kind("get", 3, 16)),
+                WorkloadData.NONE.with("item", new FieldValues.Recurring(100, 0)),
+                OptionalInt.empty()));
     assertEquals(0.25, measured.messages(Route.CLIENT, "put"));
     assertEquals(0.75, measured.messages(Route.CLIENT, "get"));
     List<NodeWork> coordinators = instances(measured, "coordinator");

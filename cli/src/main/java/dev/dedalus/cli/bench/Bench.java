@@ -43,6 +43,7 @@ public final class Bench {
   private final List<LoadDriver> protocols = new ArrayList<>();
   private final BenchOptions options;
   private final Progress progress;
+  private final ThroughputTrend trend = new ThroughputTrend();
   private String unlimited = "";
 
   /** A running protocol, and how it is driven. */
@@ -139,7 +140,7 @@ public final class Bench {
         left.isPositive() && !ended.getAsBoolean() && !Thread.currentThread().isInterrupted();
         left = options.warmup().minusNanos(System.nanoTime() - started)) {
       sample();
-      await("warm-up", left.compareTo(SETTLED_FOR) < 0 ? left : SETTLED_FOR, ended);
+      warmFor(left.compareTo(SETTLED_FOR) < 0 ? left : SETTLED_FOR, ended);
     }
     long until = System.nanoTime() + options.settling().toNanos();
     settle(ended, until);
@@ -184,8 +185,20 @@ public final class Bench {
     }
   }
 
-  private static boolean goesOn(BooleanSupplier ended, long untilNanos) {
+  private void warmFor(Duration window, BooleanSupplier ended) {
+    long from = System.nanoTime();
+    long before = replied();
+    await("warm-up", window, ended);
+    trend.add((replied() - before) * 1e9 / (System.nanoTime() - from));
+  }
+
+  private long replied() {
+    return protocols.stream().mapToLong(LoadDriver::replied).sum();
+  }
+
+  private boolean goesOn(BooleanSupplier ended, long untilNanos) {
     return System.nanoTime() < untilNanos
+        && !(options.endsWhenLevel() && trend.isLevel())
         && !ended.getAsBoolean()
         && !Thread.currentThread().isInterrupted();
   }
@@ -193,7 +206,7 @@ public final class Bench {
   /** Waits a moment, and says whether no process has spent more than a little of it compiling. */
   private boolean awaitSettled(BooleanSupplier ended) {
     List<NodeSample> before = sample();
-    await("warm-up", SETTLED_FOR, ended);
+    warmFor(SETTLED_FOR, ended);
     boolean hosted = before.stream().anyMatch(sample -> sample.process().isHosted());
     return compileSecondsMost(before, sample())
         < (hosted ? COMPILE_SECONDS_MAX_HOSTED : COMPILE_SECONDS_MAX);
@@ -215,7 +228,7 @@ public final class Bench {
       LockSupport.parkNanos(POLL_NANOS);
       if (System.nanoTime() - said >= TimeUnit.SECONDS.toNanos(1)) {
         said = System.nanoTime();
-        progress.at(phase, protocols.stream().mapToLong(LoadDriver::replied).sum());
+        progress.at(phase, replied());
       }
     }
   }

@@ -83,8 +83,8 @@ public final class BenchJson {
 
   private static ObjectNode tree(BenchReport.Sharding sharding) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("shards", sharding.shards()).put("keys", sharding.keys().keys());
-    put(json, "zipfExponent", sharding.keys().zipfExponent());
+    json.put("shards", sharding.shards()).put("keys", sharding.keys().count());
+    put(json, "zipfExponent", sharding.keys().zipf());
     put(json, "busiestShardPercent", 100 * sharding.busiestShardShare());
     put(json, "retriedPercent", 100 * sharding.retriedShare());
     return json;

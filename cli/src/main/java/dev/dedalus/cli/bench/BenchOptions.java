@@ -18,6 +18,7 @@ import java.util.OptionalLong;
  *     have as many
  * @param warmup before the measured time, at least
  * @param settling how much longer the warm-up may last, until the processes hardly compile any more
+ * @param endsWhenLevel whether a level throughput ends that time too
  * @param measured how long is measured; ignored where {@code requests} is given
  * @param requests how many requests the whole run sends, warm-up included
  * @param check whether a reply fits its request
@@ -31,6 +32,7 @@ public record BenchOptions(
     int connections,
     Duration warmup,
     Duration settling,
+    boolean endsWhenLevel,
     Duration measured,
     OptionalLong requests,
     ReplyCheck check,
@@ -61,6 +63,7 @@ public record BenchOptions(
         connections,
         Duration.ofSeconds(3),
         Duration.ZERO,
+        false,
         Duration.ofSeconds(10),
         OptionalLong.empty(),
         ReplyCheck.SAME_FIELDS,
@@ -90,6 +93,40 @@ public record BenchOptions(
   /** The same with a warm-up that lasts so much longer where processes still compile. */
   public BenchOptions settling(Duration longest) {
     return with(ratePerSecond, warmup, longest, measured, requests, check);
+  }
+
+  /** Like {@link #settling(Duration)}, but the warm-up also ends once the throughput is level. */
+  public BenchOptions leveling(Duration longest) {
+    return new BenchOptions(
+        protocol,
+        plan,
+        outstanding,
+        ratePerSecond,
+        connections,
+        warmup,
+        longest,
+        true,
+        measured,
+        requests,
+        check,
+        seed);
+  }
+
+  /** The same with other requests. */
+  public BenchOptions withSeed(long other) {
+    return new BenchOptions(
+        protocol,
+        plan,
+        outstanding,
+        ratePerSecond,
+        connections,
+        warmup,
+        settling,
+        endsWhenLevel,
+        measured,
+        requests,
+        check,
+        other);
   }
 
   /** The same for a number of requests. */
@@ -122,6 +159,7 @@ public record BenchOptions(
         connections,
         newWarmup,
         newSettling,
+        endsWhenLevel,
         newMeasured,
         newRequests,
         newCheck,

@@ -1,6 +1,7 @@
 package dev.dedalus.cli.bench;
 
 import dev.dedalus.plan.ClientTransport;
+import dev.dedalus.plan.FieldValues;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +73,7 @@ public record BenchReport(
    * @param retriedShare the routers' retries at another instance, for each request that they sent
    */
   public record Sharding(
-      int shards, KeyDistribution keys, double busiestShardShare, double retriedShare) {}
+      int shards, FieldValues.Recurring keys, double busiestShardShare, double retriedShare) {}
 
   /**
    * What became of the requests of an open loop that were due in the measured time: requests =

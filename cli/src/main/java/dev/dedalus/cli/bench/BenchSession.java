@@ -9,8 +9,10 @@ import dev.dedalus.value.Value;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class BenchSession implements Link.Listener {
   /** Hears that a request has ended, so that the next one can be sent. */
   interface Listener {
-    /**
-     * A request got its first reply in time.
-     *
-     * @param dueNanos when it was to be sent
-     */
-    void replied(BenchSession session, long dueNanos);
+    /** A request got its first reply in time. */
+    void replied(BenchSession session, Sent request, ReplyForm reply, Row row);
 
     /** A request was refused; it has no reply, or none yet. */
     void refused(BenchSession session, RefusalReason reason, long dueNanos);
@@ -41,6 +39,11 @@ final class BenchSession implements Link.Listener {
   private final Listener listener;
   private final Map<Long, Sent> open = new HashMap<>();
   private final Map<Long, Sent> timedOut = new HashMap<>();
+
+  /** The replies of the requests that were sent. Any other message to a client answers nothing. */
+  private final Set<String> expected = new HashSet<>();
+
+  private final Set<String> sentNames = new HashSet<>();
   private @Nullable Deque<Sent> rejected;
   private long lastId;
 
@@ -56,6 +59,9 @@ final class BenchSession implements Link.Listener {
   /** Opens a request that was due at a time, now or a little before, and returns its id. */
   long begin(RequestForm form, Row fields, long dueNanos) {
     counters.sent.increment();
+    if (sentNames.add(form.name())) {
+      expected.addAll(form.replies());
+    }
     open.put(++lastId, new Sent(form, fields, dueNanos));
     return lastId;
   }
@@ -90,8 +96,10 @@ final class BenchSession implements Link.Listener {
 
   @Override
   public void replied(ReplyForm reply, Row row) {
-    int column = reply.idColumn();
-    replied(column < 0 ? 0 : ((Value.IntValue) row.get(column)).value(), reply, row);
+    if (expected.contains(reply.name())) {
+      int column = reply.idColumn();
+      replied(column < 0 ? 0 : ((Value.IntValue) row.get(column)).value(), reply, row);
+    }
   }
 
   /** Receives the reply to a request. Over HTTP, the reply's own id can be another. */
@@ -115,7 +123,7 @@ final class BenchSession implements Link.Listener {
       counters.wrong.increment();
     }
     if (inTime) {
-      listener.replied(this, sent.dueNanos());
+      listener.replied(this, sent, reply, row);
     }
   }
 

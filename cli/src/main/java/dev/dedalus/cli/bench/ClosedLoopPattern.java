@@ -22,7 +22,7 @@ final class ClosedLoopPattern implements LoadPattern {
   private long sent;
 
   ClosedLoopPattern(EventLoop loop, RequestLoop requests, BenchOptions options, RequestMix mix) {
-    this.busyMillis = mix.keys().isPresent() ? BUSY_MILLIS_SHARDED : BUSY_MILLIS;
+    this.busyMillis = mix.isSharded() ? BUSY_MILLIS_SHARDED : BUSY_MILLIS;
     this.loop = loop;
     this.requests = requests;
     this.outstanding = options.outstanding();

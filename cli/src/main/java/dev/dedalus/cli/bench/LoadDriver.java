@@ -109,7 +109,7 @@ final class LoadDriver {
             load.mix()
                 .keys()
                 .filter(_ -> !after.isEmpty())
-                .map(keys -> NodeSample.sharding(before, after, keys.distribution())));
+                .map(keys -> NodeSample.sharding(before, after, keys)));
     return options.ratePerSecond().isPresent()
         ? report.of(requests.offered().summary(options.ratePerSecond().getAsInt()))
         : report;

@@ -1,6 +1,7 @@
 package dev.dedalus.cli.bench;
 
 import dev.dedalus.admin.health.MetricsText;
+import dev.dedalus.plan.FieldValues;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ record NodeSample(BenchTarget.Member process, long replies, MetricsText page) {
 
   /** Summarizes the shards from two samples of all processes, which are in the same order. */
   static BenchReport.Sharding sharding(
-      List<NodeSample> before, List<NodeSample> after, KeyDistribution keys) {
+      List<NodeSample> before, List<NodeSample> after, FieldValues.Recurring keys) {
     String metric = "dedalus_router_shard_replies_total";
     Map<String, Double> replies = new TreeMap<>();
     double sent = 0;

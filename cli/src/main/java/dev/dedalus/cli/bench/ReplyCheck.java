@@ -15,13 +15,16 @@ public interface ReplyCheck {
    */
   boolean fits(RequestForm request, Row fields, ReplyForm reply, Row row);
 
+  /** The request lists the reply. That is all that every program promises. */
+  ReplyCheck DECLARED = (request, _, reply, _) -> request.replies().contains(reply.name());
+
   /**
    * Every column of the reply with the name and type of a field of the request has the field's
    * value, and the request lists the reply.
    */
   ReplyCheck SAME_FIELDS =
       (request, fields, reply, row) -> {
-        if (!request.replies().contains(reply.name())) {
+        if (!DECLARED.fits(request, fields, reply, row)) {
           return false;
         }
         for (int i = 0; i < fields.arity(); i++) {

@@ -6,30 +6,24 @@ import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.encoding.JsonValues;
-import dev.dedalus.router.request.RandomFields;
 import dev.dedalus.value.Row;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
 /**
  * A request of the workload, as the routers' catalogue describes it.
  *
  * @param number its position in the catalogue
- * @param keyField the position of its shard key among its fields, or -1
  * @param isKeyed whether it has an idempotency key over HTTP
  */
 record RequestKind(
-    RequestForm form,
-    int number,
-    FieldDetails details,
-    RandomFields values,
-    int keyField,
-    boolean isKeyed) {
+    RequestForm form, int number, FieldDetails details, Supplier<Row> values, boolean isKeyed) {
 
   /** Draws the fields of a request. */
-  Row draw(int keyNumber) {
-    return details.normalized(form.fields(), values.of(form, keyField, keyNumber));
+  Row draw() {
+    return details.normalized(form.fields(), values.get());
   }
 
   /** Returns fields as the body of an HTTP call. */

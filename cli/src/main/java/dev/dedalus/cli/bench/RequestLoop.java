@@ -5,11 +5,13 @@ import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.Link;
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.client.ReplyForm;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.plan.ClientTransport;
-import dev.dedalus.router.request.RandomFields;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.value.Row;
+import dev.dedalus.workload.RequestSource;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -17,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.function.IntSupplier;
 
 /**
  * Sends requests over all sessions, when its {@link LoadPattern} says so, and measures what comes
@@ -36,7 +37,7 @@ final class RequestLoop implements BenchSession.Listener {
   private final OfferedOutcomes offered = new OfferedOutcomes();
   private final LoadPattern pattern;
   private List<RequestKind> kinds = List.of();
-  private IntSupplier keyNumbers = () -> 0;
+  private final RequestSource source;
   private boolean sending;
   private boolean measuring;
   private boolean measured;
@@ -50,6 +51,7 @@ final class RequestLoop implements BenchSession.Listener {
     this.mix = mix;
     this.counters = counters;
     this.random = new SplittableRandom(options.seed());
+    this.source = mix.source(random.nextLong());
     this.pattern =
         options.ratePerSecond().isPresent()
             ? new OpenLoopPattern(loop, this, options, options.ratePerSecond().getAsInt())
@@ -60,7 +62,7 @@ final class RequestLoop implements BenchSession.Listener {
   void open(BenchTarget target) {
     for (int i = 0; i < options.connections(target.routers().size()); i++) {
       BenchSession session = new BenchSession(counters, options.check(), this);
-      if (mix.keys().isPresent() && options.ratePerSecond().isEmpty()) {
+      if (mix.isSharded() && options.ratePerSecond().isEmpty()) {
         // Replacing the rejected requests by new ones would shift load away from a hot shard.
         session.retainRejected();
       }
@@ -104,6 +106,14 @@ final class RequestLoop implements BenchSession.Listener {
             RefusalReason.INVALID,
             "the running protocol has no request " + kind.request() + ", which is in the workload");
       }
+      if (!columns(link.catalogue().request(kind.request()).fields())
+          .equals(kind.shape().fields())) {
+        throw new RequestException(
+            RefusalReason.INVALID,
+            "the running protocol declares "
+                + kind.request()
+                + " with other fields than the manifest's program");
+      }
       if (link.forbiddenRequests().contains(kind.request())) {
         throw new RequestException(
             RefusalReason.FORBIDDEN,
@@ -123,18 +133,14 @@ final class RequestLoop implements BenchSession.Listener {
               form,
               any.catalogue().requestNumber(kind.request()),
               any.details().getOrDefault(form.name(), FieldDetails.NONE),
-              new RandomFields(random.split(), kind.payloadBytes(), 1L << 20, kind.ranges()),
-              keyField(form),
+              mix.generator(source, kind),
               kind.keyed()));
     }
     kinds = List.copyOf(found);
-    mix.keys().ifPresent(keys -> keyNumbers = keys.distribution().sampler(random.split()));
   }
 
-  /** Returns the position of a request's key among its fields, or -1 if it has no key. */
-  private int keyField(RequestForm form) {
-    List<String> names = form.fields().stream().map(Field::name).toList();
-    return mix.keys().map(keys -> keys.fields().get(form.name())).map(names::indexOf).orElse(-1);
+  private static List<Relation.Column> columns(List<Field> fields) {
+    return fields.stream().map(field -> new Relation.Column(field.name(), field.type())).toList();
   }
 
   /** Sends the first requests. */
@@ -210,7 +216,7 @@ final class RequestLoop implements BenchSession.Listener {
   /** Sends the next request; returns whether that was possible. */
   boolean send(BenchSession session, long dueNanos) {
     RequestKind kind = kinds.get(mix.draw(random));
-    return send(session, kind, kind.draw(keyNumbers.getAsInt()), dueNanos);
+    return send(session, kind, kind.draw(), dueNanos);
   }
 
   private boolean send(BenchSession session, RequestKind kind, Row fields, long dueNanos) {
@@ -245,7 +251,16 @@ final class RequestLoop implements BenchSession.Listener {
   }
 
   @Override
-  public void replied(BenchSession session, long dueNanos) {
+  public void replied(BenchSession session, BenchSession.Sent sent, ReplyForm reply, Row row) {
+    if (source.needsReplies()) {
+      source.replied(
+          sent.form().name(),
+          columns(sent.form().fields()),
+          sent.fields(),
+          columns(reply.columns()),
+          row);
+    }
+    long dueNanos = sent.dueNanos();
     long now = System.nanoTime();
     boolean counts = isMeasured(dueNanos);
     if (counts) {

@@ -1,70 +1,54 @@
 package dev.dedalus.cli.bench;
 
 import dev.dedalus.plan.ClientTransport;
+import dev.dedalus.plan.FieldValues;
 import dev.dedalus.plan.Workload;
+import dev.dedalus.plan.WorkloadData;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.IntRange;
-import java.util.ArrayList;
+import dev.dedalus.value.Row;
+import dev.dedalus.workload.RequestShape;
+import dev.dedalus.workload.RequestSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Kinds of requests by their shares. */
 public final class RequestMix {
   /**
    * A kind of request.
    *
-   * @param request its name
    * @param share relative to the others, above 0
-   * @param payloadBytes size of each field of type bytes or string
-   * @param ranges the declared ranges, by field
    * @param keyed whether it has an idempotency key over HTTP
    */
-  public record Kind(
-      String request, double share, int payloadBytes, Map<String, IntRange> ranges, boolean keyed) {
-    public Kind {
-      ranges = Map.copyOf(ranges);
-    }
-
-    /** Creates a kind without ranges. */
-    public Kind(String request, double share, int payloadBytes) {
-      this(request, share, payloadBytes, Map.of(), false);
-    }
-  }
-
-  /**
-   * The keys of a program that declares {@code sharded by}.
-   *
-   * @param fields the name of the key field, by request
-   */
-  public record Keys(Map<String, String> fields, KeyDistribution distribution) {
-    public Keys {
-      fields = Map.copyOf(fields);
+  public record Kind(RequestShape shape, double share, boolean keyed) {
+    String request() {
+      return shape.name();
     }
   }
 
   private final List<Kind> kinds;
-  private final Optional<Keys> keys;
+  private final List<Kind> setupKinds;
+  private final WorkloadData data;
+  private final OptionalInt setupStep;
   private final int answering;
   private final double sum;
   private final ClientTransport transport;
 
-  /**
-   * A mix.
-   *
-   * @param answering how many logical nodes may answer a request
-   * @throws IllegalArgumentException if it is empty, or a share is not above 0
-   */
-  public RequestMix(List<Kind> kinds, int answering) {
-    this(kinds, answering, Optional.empty(), ClientTransport.BINARY);
-  }
-
   private RequestMix(
-      List<Kind> kinds, int answering, Optional<Keys> keys, ClientTransport transport) {
+      List<Kind> kinds,
+      List<Kind> setupKinds,
+      WorkloadData data,
+      OptionalInt setupStep,
+      int answering,
+      ClientTransport transport) {
     this.transport = transport;
-    this.keys = keys;
     this.kinds = List.copyOf(kinds);
+    this.setupKinds = setupKinds;
+    this.data = data;
+    this.setupStep = setupStep;
     this.answering = answering;
     this.sum = kinds.stream().mapToDouble(Kind::share).sum();
     if (kinds.isEmpty() || kinds.stream().anyMatch(kind -> !(kind.share() > 0))) {
@@ -82,39 +66,74 @@ public final class RequestMix {
         workload.requests().stream()
             .map(load ->
                 new Kind(
-                    load.name(),
+                    RequestShape.of(program, load.name(), load.payloadBytes()),
                     load.share(),
-                    load.payloadBytes(),
-                    program.request(load.name()).ranges(),
                     load.keyed()))
             .toList(),
+        workload.data().setup().stream()
+            .map(step ->
+                new Kind(RequestShape.of(program, step.request(), step.payloadBytes()), 1, false))
+            .toList(),
+        workload.data(),
+        OptionalInt.empty(),
         answering,
-        Optional.empty(),
         workload.calls().transport());
-  }
-
-  /** Returns this mix with keys that follow a distribution. */
-  public RequestMix with(Keys chosen) {
-    return new RequestMix(kinds, answering, Optional.of(chosen), transport);
   }
 
   /** Returns this mix over another transport. */
   public RequestMix over(ClientTransport chosen) {
-    return new RequestMix(kinds, answering, keys, chosen);
+    return new RequestMix(kinds, setupKinds, data, setupStep, answering, chosen);
+  }
+
+  /** Returns the requests that precede this mix. */
+  public List<WorkloadData.Setup> setup() {
+    return data.setup();
+  }
+
+  /** Returns the mix that sends only one element of {@link #setup}. */
+  public RequestMix ofSetup(int step) {
+    return new RequestMix(
+        kinds, setupKinds, data, OptionalInt.of(step), answering, ClientTransport.BINARY);
   }
 
   ClientTransport transport() {
     return transport;
   }
 
-  /** Returns the keys; empty if the program is not sharded. */
-  Optional<Keys> keys() {
-    return keys;
+  boolean isSharded() {
+    return kinds.getFirst().shape().shardKey().isPresent();
   }
 
-  /** The kinds, in order. */
+  /** Returns the distribution of the shard keys, if they recur. */
+  Optional<FieldValues.Recurring> keys() {
+    return kinds.stream()
+        .map(Kind::shape)
+        .flatMap(shape ->
+            shape.fields().stream()
+                .filter(field -> shape.shardKey().equals(Optional.of(field.name())))
+                .map(field -> shape.values(field, data)))
+        .filter(FieldValues.Recurring.class::isInstance)
+        .map(FieldValues.Recurring.class::cast)
+        .findFirst();
+  }
+
+  /** The kinds that are sent, in order. */
   List<Kind> kinds() {
-    return new ArrayList<>(kinds);
+    return setupStep.isPresent() ? List.of(setupKinds.get(setupStep.getAsInt())) : kinds;
+  }
+
+  /** Returns a new source of the fields of requests. */
+  RequestSource source(long seed) {
+    return new RequestSource(
+        Stream.concat(kinds.stream(), setupKinds.stream()).map(Kind::shape).toList(),
+        data,
+        1,
+        seed);
+  }
+
+  /** Returns the generator of one of the {@link #kinds}. */
+  Supplier<Row> generator(RequestSource source, Kind kind) {
+    return setupStep.isPresent() ? source.setup(kind.shape()) : source.requests(kind.shape());
   }
 
   /** How many logical nodes may answer a request. */
@@ -124,7 +143,7 @@ public final class RequestMix {
 
   /** The position of the next kind. */
   int draw(RandomGenerator random) {
-    if (kinds.size() == 1) {
+    if (kinds.size() == 1 || setupStep.isPresent()) {
       return 0;
     }
     double at = random.nextDouble() * sum;

@@ -90,7 +90,8 @@ public final class ObservedCosts {
     return new Workload(
         requests.isEmpty() ? plan.workload().requests() : requests,
         load.transport() == ClientTransport.HTTP ? OptionalInt.empty() : plan.workload().clients(),
-        access.over(isBinary ? ClientTransport.BINARY : load.transport()));
+        access.over(isBinary ? ClientTransport.BINARY : load.transport()),
+        plan.workload().data());
   }
 
   /** Returns the number of messages that a router sends for one request. */

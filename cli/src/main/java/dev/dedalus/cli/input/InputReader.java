@@ -21,6 +21,7 @@ import dev.dedalus.syntax.Parser;
 import dev.dedalus.syntax.SourceText;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
+import dev.dedalus.workload.TestedData;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,7 @@ public final class InputReader {
             new Inputs(
                 program.source().name(),
                 program.logged(),
-                Workload.equalShares(program),
+                TestedData.complete(program, Workload.equalShares(program)),
                 ShardingClaim.isUnproved(program)
                     ? Goals.NONE.withShards(ShardingClaim.BOUNDS)
                     : Goals.NONE));

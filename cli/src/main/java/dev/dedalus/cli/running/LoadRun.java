@@ -4,24 +4,22 @@ import dev.dedalus.cli.bench.Bench;
 import dev.dedalus.cli.bench.BenchOptions;
 import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.BenchTarget;
-import dev.dedalus.cli.bench.KeyDistribution;
+import dev.dedalus.cli.bench.ReplyCheck;
 import dev.dedalus.cli.bench.RequestMix;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Workload;
+import dev.dedalus.plan.WorkloadData;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.RejectReply;
-import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.Request;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Drives a running protocol with the requests of its workload. */
 public final class LoadRun {
@@ -30,6 +28,7 @@ public final class LoadRun {
 
   private static final Duration WARMUP_MAX = Duration.ofSeconds(3);
   private static final int WARMUP_SHARE = 4;
+  private static final int SETUP_OUTSTANDING = 300;
 
   private LoadRun() {}
 
@@ -47,7 +46,7 @@ public final class LoadRun {
   public static BenchReport drive(
       BenchTarget target, Inputs inputs, BenchOptions options, Terminal terminal)
       throws CommandException {
-    Bench.Load load = new Bench.Load(target, options, mix(inputs));
+    Bench.Load load = new Bench.Load(target, options.checking(ReplyCheck.DECLARED), mix(inputs));
     return drive(List.of(load), terminal).getFirst();
   }
 
@@ -59,9 +58,13 @@ public final class LoadRun {
    */
   public static List<BenchReport> drive(List<Bench.Load> loads, Terminal terminal)
       throws CommandException {
+    return drive(loads, (phase, replied) -> terminal.progress(phase + ": " + replied + " replies"));
+  }
+
+  private static List<BenchReport> drive(List<Bench.Load> loads, Bench.Progress progress)
+      throws CommandException {
     try {
-      return Bench.run(
-          loads, (phase, replied) -> terminal.progress(phase + ": " + replied + " replies"));
+      return Bench.run(loads, progress);
     } catch (RequestException e) {
       throw CommandException.failed(String.valueOf(e.getMessage()));
     }
@@ -91,39 +94,50 @@ public final class LoadRun {
    * @throws CommandException if one is never answered
    */
   public static RequestMix mix(Inputs inputs) throws CommandException {
-    return mix(inputs, KeyDistribution.DEFAULT);
+    return mix(inputs.program(), inputs.workload());
   }
 
   /**
    * Returns the requests of a workload.
    *
-   * @param keys applies only to a program that declares {@code sharded by}
    * @throws CommandException if a request is never answered
    */
-  public static RequestMix mix(Inputs inputs, KeyDistribution keys) throws CommandException {
-    for (Workload.RequestLoad load : inputs.workload().requests()) {
-      boolean answered =
-          inputs.program().requests().stream()
-              .filter(request -> request.relation().equals(load.name()))
-              .map(Request::replies)
-              .anyMatch(replies -> !replies.isEmpty());
-      if (!answered) {
-        throw CommandException.input(
-            load.name()
-                + " declares no reply; remove it from the workload to measure the other requests");
-      }
+  public static RequestMix mix(CheckedProgram program, Workload workload) throws CommandException {
+    Optional<String> unanswered =
+        Stream.concat(
+                workload.requests().stream().map(Workload.RequestLoad::name),
+                workload.data().setup().stream().map(WorkloadData.Setup::request))
+            .filter(name -> program.request(name).replies().isEmpty())
+            .findFirst();
+    if (unanswered.isPresent()) {
+      throw CommandException.input(
+          unanswered.get()
+              + " declares no reply; remove it from the workload to measure the other requests");
     }
-    CheckedProgram program = inputs.program();
-    RequestMix mix = RequestMix.of(program, inputs.workload(), answering(program));
-    Map<String, String> keyFields = new TreeMap<>();
-    program
-        .sharding()
-        .requests()
-        .forEach((request, column) -> {
-          Relation relation = Objects.requireNonNull(program.globals().get(request));
-          keyFields.put(request, relation.columns().get(column).name());
-        });
-    return keyFields.isEmpty() ? mix : mix.with(new RequestMix.Keys(keyFields, keys));
+    return RequestMix.of(program, workload, answering(program));
+  }
+
+  /**
+   * Sends the setup of a workload to a protocol that has just started.
+   *
+   * @throws CommandException if no router takes a session
+   */
+  public static void prepare(BenchTarget target, RequestMix mix, Terminal terminal)
+      throws CommandException {
+    for (int step = 0; step < mix.setup().size(); step++) {
+      WorkloadData.Setup setup = mix.setup().get(step);
+      BenchOptions options =
+          BenchOptions.of(setup.request(), "setup", SETUP_OUTSTANDING)
+              .sending(setup.count())
+              .checking(ReplyCheck.DECLARED);
+      Bench.Load load = new Bench.Load(target, options, mix.ofSetup(step));
+      var _ =
+          drive(
+              List.of(load),
+              (_, replied) ->
+                  terminal.progress(
+                      "setup: %d of %d %s".formatted(replied, setup.count(), setup.request())));
+    }
   }
 
   /** The exit status that a report deserves; says what was not as it should be. */
@@ -140,18 +154,17 @@ public final class LoadRun {
               "%s: %d requests failed, the first with: %s"
                   .formatted(report.plan(), requests.failed(), requests.firstFailure()));
     }
-    if (report.isSound()) {
+    // A client uses the first reply, so a program may send more.
+    if (requests.lost() == 0 && requests.wrong() == 0) {
       return ExitStatus.DONE;
     }
     terminal
         .errors()
         .println(
             report.plan()
-                + ": not every request got exactly one correct reply: "
+                + ": not every request got one of its declared replies: "
                 + requests.lost()
                 + " lost, "
-                + requests.duplicated()
-                + " duplicated, "
                 + requests.wrong()
                 + " wrong");
     return ExitStatus.WRONG_INPUT;

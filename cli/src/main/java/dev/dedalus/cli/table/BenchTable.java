@@ -134,11 +134,11 @@ public final class BenchTable {
         return "";
       }
       BenchReport.Sharding sharding = report.sharding().get();
-      double exponent = sharding.keys().zipfExponent();
+      double exponent = sharding.keys().zipf();
       table.row(
           report.plan(),
           Numbers.whole(sharding.shards()),
-          Numbers.whole(sharding.keys().keys()),
+          Numbers.whole(sharding.keys().count()),
           exponent == 0 ? "uniform" : "Zipf " + Numbers.decimal(exponent, 2),
           Numbers.decimal(100 * sharding.busiestShardShare(), 1) + " %",
           Numbers.decimal(100 * sharding.retriedShare(), 2) + " %");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.plan.ClientTransport;
+import dev.dedalus.plan.FieldValues;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ class BenchJsonTest {
   @Test
   void addsTheShardsOfAShardedProgram() {
     BenchReport.Sharding sharding =
-        new BenchReport.Sharding(8, new KeyDistribution(500, 0.99), 0.25, 0.00123);
+        new BenchReport.Sharding(8, new FieldValues.Recurring(500, 0.99), 0.25, 0.00123);
     String json = BenchJson.write(report("plan", 20, Optional.of(sharding)));
     assertEquals(
         "\"sharding\":{\"shards\":8,\"keys\":500,\"zipfExponent\":0.99,"

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.plan.ClientTransport;
+import dev.dedalus.plan.FieldValues;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,8 @@ class BenchReportTest {
   }
 
   private static boolean isSound(int shards, BenchReport.Requests requests) {
-    BenchReport.Sharding sharding = new BenchReport.Sharding(shards, KeyDistribution.DEFAULT, 1, 0);
+    BenchReport.Sharding sharding =
+        new BenchReport.Sharding(shards, new FieldValues.Recurring(10_000, 0), 1, 0);
     return new BenchReport(
             "kv",
             "plan",

@@ -8,7 +8,6 @@ import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.planner.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
 import java.io.IOException;
@@ -36,8 +35,12 @@ class BenchRoutersIT {
       reply committed(id: int, payload: bytes);
       component leader { committed@c(id, p) :~ command(c, id, p). }
       """;
+  private static final CheckedProgram CHECKED =
+      Checker.check(Parser.parse("echo.ded", ECHO).program().orElseThrow(), Map.of())
+          .program()
+          .orElseThrow();
   private static final RequestMix COMMANDS =
-      new RequestMix(List.of(new RequestMix.Kind("command", 1, 16)), 1);
+      RequestMix.of(CHECKED, Workload.equalShares(CHECKED), 1);
   private static final Goals TWO_ROUTERS =
       new Goals(
           OptionalDouble.empty(),
@@ -53,14 +56,9 @@ class BenchRoutersIT {
 
   @BeforeEach
   void start(@TempDir Path data) throws IOException {
-    CheckedProgram program =
-        Checker.check(
-                Parser.parse("sample", ECHO).program().orElseThrow(), Map.of(), new LibraryFiles())
-            .program()
-            .orElseThrow();
     protocol =
         InProcessCluster.start(
-            Planner.base(program, Workload.equalShares(program), TWO_ROUTERS), data);
+            Planner.base(CHECKED, Workload.equalShares(CHECKED), TWO_ROUTERS), data);
   }
 
   @AfterEach

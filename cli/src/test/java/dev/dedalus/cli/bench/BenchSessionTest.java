@@ -66,6 +66,14 @@ class BenchSessionTest implements BenchSession.Listener {
     assertEquals(0, session.unanswered());
   }
 
+  @Test
+  void aMessageThatNoRequestListsIsNotAReply() {
+    begin(1);
+    session.replied(new ReplyForm("news", REPLY.columns()), Row.of(Value.of(1)));
+    reply(1);
+    assertEquals(new BenchReport.Requests(1, 1, 0, 0, 0, 0, 0, 0, 1), counters.summary(0, 1));
+  }
+
   private void begin(int requests) {
     for (int id = 1; id <= requests; id++) {
       assertEquals(id, session.begin(REQUEST, Row.EMPTY, 0));
@@ -77,7 +85,7 @@ class BenchSessionTest implements BenchSession.Listener {
   }
 
   @Override
-  public void replied(BenchSession session, long dueNanos) {}
+  public void replied(BenchSession session, BenchSession.Sent request, ReplyForm reply, Row row) {}
 
   @Override
   public void refused(BenchSession session, RefusalReason reason, long dueNanos) {}

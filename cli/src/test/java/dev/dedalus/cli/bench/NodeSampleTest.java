@@ -3,6 +3,7 @@ package dev.dedalus.cli.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.admin.health.MetricsText;
+import dev.dedalus.plan.FieldValues;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,9 +29,9 @@ class NodeSampleTest {
     NodeSample before = sample(0, page.formatted(1_000, 500, 0, 1_000));
     NodeSample after = sample(0, page.formatted(1_400, 502, 300, 1_100));
     assertEquals(
-        new BenchReport.Sharding(2, KeyDistribution.DEFAULT, 0.75, 0.005),
+        new BenchReport.Sharding(2, new FieldValues.Recurring(10_000, 0), 0.75, 0.005),
         NodeSample.sharding(
-            List.of(before, before), List.of(after, after), KeyDistribution.DEFAULT));
+            List.of(before, before), List.of(after, after), new FieldValues.Recurring(10_000, 0)));
   }
 
   @Test

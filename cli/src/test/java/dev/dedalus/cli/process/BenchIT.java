@@ -37,6 +37,28 @@ class BenchIT {
   }
 
   @Test
+  void aServiceWhoseRepliesDoNotEchoItsRequestsPassesWithinTheWarmUpLimit() throws Exception {
+    CliProcess command =
+        CliProcess.run(
+            temporary,
+            "bench",
+            "--threads",
+            "--keys",
+            "500",
+            "--warmup-max",
+            "0",
+            "--seconds",
+            "2",
+            "--output",
+            "json",
+            "crds/samples/bank.yaml");
+    assertEquals(0, command.status(), command.toString());
+    JsonNode report = new ObjectMapper().readTree(command.out());
+    assertEquals(0, report.path("warmupSeconds").asInt());
+    assertTrue(report.path("requests").path("replied").asLong() > 0, report.toString());
+  }
+
+  @Test
   void anOpenLoopSaysWhatBecameOfAllThatWasDue() throws Exception {
     CliProcess command =
         CliProcess.run(

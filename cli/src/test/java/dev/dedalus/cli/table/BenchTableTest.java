@@ -3,9 +3,9 @@ package dev.dedalus.cli.table;
 import dev.dedalus.cli.Golden;
 import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.Comparison;
-import dev.dedalus.cli.bench.KeyDistribution;
 import dev.dedalus.cli.bench.ProcessWork;
 import dev.dedalus.plan.ClientTransport;
+import dev.dedalus.plan.FieldValues;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +92,7 @@ class BenchTableTest {
 
   @Test
   void showsShardsAndRetries() throws IOException {
-    KeyDistribution keys = new KeyDistribution(100_000, 0.99);
+    FieldValues.Recurring keys = new FieldValues.Recurring(100_000, 0.99);
     BenchReport base = report("base", 12.3, Optional.of(new BenchReport.Sharding(1, keys, 1, 0)));
     BenchReport plan =
         report("plan", 4.1, Optional.of(new BenchReport.Sharding(16, keys, 0.131, 0.0012)));

@@ -49,40 +49,15 @@ public final class RandomFields {
 
   /** Generates the fields of a request, in the order of its form. */
   public Row of(RequestForm form) {
-    return of(form, -1, 0);
+    return Row.of(form.fields().stream().map(this::value).toList());
   }
 
-  /** Generates the fields of a request whose field at a position is the key with a given number. */
-  public Row of(RequestForm form, int keyField, int keyNumber) {
-    List<Field> fields = form.fields();
-    Value[] values = new Value[fields.size()];
-    for (int i = 0; i < values.length; i++) {
-      Type type = fields.get(i).type();
-      values[i] = i == keyField ? key(type, keyNumber) : value(type);
-      if (values[i] instanceof Value.IntValue(long number)) {
-        IntRange range = ranges.get(fields.get(i).name());
-        values[i] = range == null ? values[i] : Value.of(range.wrap(number));
-      }
-    }
-    return Row.wrap(values);
-  }
-
-  /** Returns the key with a given number, which does not depend on the seed. */
-  public Value key(Type type, int number) {
-    return switch (type) {
-      case Type.Basic basic ->
-          switch (basic) {
-            case INT -> Value.of(number);
-            case BOOL -> Value.of(number % 2 == 1);
-            case STRING -> Value.of(text(number));
-            case BYTES -> bytes(new SplittableRandom(number));
-            case NODE -> Value.NodeValue.NOBODY;
-            case CLIENT -> new Value.ClientValue(1, number);
-          };
-      case Type.Tuple tuple ->
-          new Value.TupleValue(tuple.elements().stream().map(each -> key(each, number)).toList());
-      case Type.SetOf set -> new Value.SetValue(List.of(key(set.element(), number)));
-    };
+  private Value value(Field field) {
+    Value value = value(field.type());
+    IntRange range = ranges.get(field.name());
+    return range != null && value instanceof Value.IntValue(long number)
+        ? Value.of(range.wrap(number))
+        : value;
   }
 
   private Value value(Type type) {

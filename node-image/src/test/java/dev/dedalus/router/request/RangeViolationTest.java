@@ -54,8 +54,8 @@ class RangeViolationTest {
   void generatedLoadStaysInTheRanges() {
     RandomFields load =
         new RandomFields(new SplittableRandom(1), 4, 1L << 20, take.request().ranges());
-    for (int key = 0; key < 100; key++) {
-      Row fields = load.of(take.form(), 3, key);
+    for (int i = 0; i < 100; i++) {
+      Row fields = load.of(take.form());
       assertTrue(RangeViolation.find(take, take.rows().fields().bytes(fields)).isEmpty());
     }
   }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * @param instances by part, the work of each logical instance, all its partitions together
  * @param messages the number per request, by sender (a part, or {@link Route#CLIENT}) and relation
  * @param derived the facts per request on all instances, by part and the rule's id
+ * @param outcomes the number of simulated requests, by request and by its first reply
  * @param router the work of all routers together
  * @param timers the work of periodic timers, which {@link Loads} adds
  * @param truncated whether the simulation has reached its limits, so that the counts are too low
@@ -20,11 +21,16 @@ public record Measurement(
     SortedMap<String, List<NodeWork>> instances,
     SortedMap<String, SortedMap<String, Double>> messages,
     SortedMap<String, SortedMap<String, Double>> derived,
+    SortedMap<String, SortedMap<String, Double>> outcomes,
     NodeWork router,
     List<TimerWork> timers,
     boolean truncated) {
 
+  /** The name in {@link #outcomes} for the requests without a reply. */
+  public static final String NO_REPLY = "";
+
   public Measurement {
+    outcomes = Collections.unmodifiableSortedMap(new TreeMap<>(outcomes));
     timers = List.copyOf(timers);
     instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
     messages = Collections.unmodifiableSortedMap(new TreeMap<>(messages));

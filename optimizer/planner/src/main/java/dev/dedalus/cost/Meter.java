@@ -8,8 +8,10 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Route;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.simulation.Call;
 import dev.dedalus.simulation.network.Cardinalities;
 import dev.dedalus.simulation.network.NetworkListener;
+import dev.dedalus.value.Fact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,40 +60,13 @@ public final class Meter {
   public static Measurement measure(
       Placement placement, Traffic traffic, Runnable beforeStep, NetworkListener listener) {
     Placement whole = unpartitioned(placement);
-    TrafficRun.Counts run = TrafficRun.count(whole, traffic, beforeStep, listener);
+    TrafficRun.Result run = TrafficRun.count(whole, traffic, beforeStep, listener);
     List<TimerWork> timers = new ArrayList<>();
-    run.timers()
-        .forEach((period, firing) -> {
-          SortedMap<String, List<TimerWork.OfNode>> instances = new TreeMap<>();
-          for (PhysicalNode node : whole.nodes()) {
-            NodeWork idle = new Meter(whole, traffic, firing).work(node);
-            instances
-                .computeIfAbsent(node.part(), _ -> new ArrayList<>())
-                .add(new TimerWork.OfNode(idle, simulated(whole, traffic, run, node, idle)));
-          }
-          timers.add(new TimerWork(period, instances));
-        });
-    return new Meter(whole, traffic, run.requests()).measure(timers, run.truncated());
-  }
-
-  /**
-   * Returns how much of each counted firing would also have been done without requests, per
-   * request. An early firing can do less than the idle one, because tables grow.
-   */
-  private static List<NodeWork> simulated(
-      Placement whole, Traffic traffic, TrafficRun.Counts run, PhysicalNode node, NodeWork idle) {
-    List<NodeWork> shares = new ArrayList<>();
-    for (TrafficRun.Firing firing : run.firings()) {
-      NodeWork before = new Meter(whole, traffic, firing.before()).work(node);
-      NodeWork done =
-          new Meter(whole, traffic, firing.after())
-              .work(node)
-              .minus(before)
-              .times((double) firing.after().requests());
-      NodeWork forRequests = done.minus(idle);
-      shares.add(done.minus(forRequests).times(run.requests().perRequest(1)));
-    }
-    return shares;
+    run.counts()
+        .timers()
+        .forEach((period, firing) ->
+            timers.add(new TimerWork(period, new Meter(whole, traffic, firing).instances())));
+    return new Meter(whole, traffic, run.counts().requests()).measure(timers, run);
   }
 
   private static Placement unpartitioned(Placement placement) {
@@ -102,17 +77,30 @@ public final class Meter {
     return placement.with(placement.generated(), parts);
   }
 
-  private Measurement measure(List<TimerWork> timers, boolean truncated) {
+  private SortedMap<String, List<NodeWork>> instances() {
     SortedMap<String, List<NodeWork>> instances = new TreeMap<>();
     for (PhysicalNode node : placement.nodes()) {
       instances.computeIfAbsent(node.part(), part -> new ArrayList<>()).add(work(node));
     }
+    return instances;
+  }
+
+  private Measurement measure(List<TimerWork> timers, TrafficRun.Result run) {
+    SortedMap<String, List<NodeWork>> instances = instances();
     if (counts.requests() > 0) {
       // The client's request comes in once, and one reply goes out, however many nodes are asked.
       double answered = Math.min(1, router.received());
       router = NodeWork.of(router.received() + 1, router.sent() + answered, router.bytes());
     }
-    return new Measurement(instances, messages, derived, router, timers, truncated);
+    SortedMap<String, SortedMap<String, Double>> outcomes = new TreeMap<>();
+    for (Call call : run.calls()) {
+      count(
+          outcomes,
+          call.request().relation(),
+          call.reply().map(Fact::relation).orElse(Measurement.NO_REPLY),
+          1);
+    }
+    return new Measurement(instances, messages, derived, outcomes, router, timers, run.truncated());
   }
 
   private NodeWork work(PhysicalNode node) {

@@ -71,18 +71,4 @@ public record NodeWork(
         batches,
         forces * share);
   }
-
-  /** Returns this work without some of its messages, rows and ticks. No count falls below zero. */
-  NodeWork minus(NodeWork other) {
-    return new NodeWork(
-        Math.max(0, received - other.received),
-        Math.max(0, sent - other.sent),
-        Math.max(0, gated - other.gated),
-        Math.max(0, bytes - other.bytes),
-        rows.minus(other.rows),
-        Math.max(0, ticks - other.ticks),
-        Math.max(0, logged - other.logged),
-        batches,
-        forces);
-  }
 }

@@ -30,13 +30,4 @@ public record RowKindVector(double passing, double standing, double stored, doub
   public RowKindVector times(double factor) {
     return new RowKindVector(factor * passing, factor * standing, factor * stored, factor * timed);
   }
-
-  /** The difference, kind by kind, but at least zero. */
-  RowKindVector minus(RowKindVector other) {
-    return new RowKindVector(
-        Math.max(0, passing - other.passing),
-        Math.max(0, standing - other.standing),
-        Math.max(0, stored - other.stored),
-        Math.max(0, timed - other.timed));
-  }
 }

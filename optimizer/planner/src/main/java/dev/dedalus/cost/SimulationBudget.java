@@ -58,6 +58,13 @@ final class SimulationBudget implements NetworkListener {
     }
   }
 
+  /** Returns the largest share of any limit that the simulation has used. */
+  double used() {
+    return Math.max(
+        (double) bytes / BYTES_MAX,
+        Math.max((double) messages / MESSAGES_MAX, (double) derivations / DERIVATIONS_MAX));
+  }
+
   void beginBackground() {
     derivationsMax = Math.min(DERIVATIONS_MAX, derivations + BACKGROUND_DERIVATIONS_MAX);
   }

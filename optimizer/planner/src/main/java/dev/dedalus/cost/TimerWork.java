@@ -8,16 +8,9 @@ import java.util.SortedMap;
  * The work of the periodic timers with one period. It takes a fixed share of a core, whatever the
  * rate of requests.
  *
- * @param instances by part, the work of each logical instance
+ * @param instances by part, what one firing causes on each logical instance
  */
-public record TimerWork(long periodMillis, SortedMap<String, List<OfNode>> instances) {
-  /**
-   * The work of one node.
-   *
-   * @param firing what one firing causes
-   * @param simulated what each of the simulation's own firings has added to the work of a request
-   */
-  public record OfNode(NodeWork firing, List<NodeWork> simulated) {}
+public record TimerWork(long periodMillis, SortedMap<String, List<NodeWork>> instances) {
 
   /** Smaller corrections are below the model's accuracy. */
   private static final double NOTICEABLE = 0.01;
@@ -37,18 +30,12 @@ public record TimerWork(long periodMillis, SortedMap<String, List<OfNode>> insta
       int instance,
       NodeWork measured,
       MachineProfile profile) {
-    NodeWork own = measured;
     double share = 0;
     for (TimerWork timer : timers) {
-      OfNode work = Objects.requireNonNull(timer.instances.get(part)).get(instance);
-      for (NodeWork counted : work.simulated()) {
-        own = own.minus(counted);
-      }
-      share += micros(work.firing(), profile) / (MICROS_PER_MILLI * timer.periodMillis);
+      NodeWork firing = Objects.requireNonNull(timer.instances.get(part)).get(instance);
+      share += micros(firing, profile) / (MICROS_PER_MILLI * timer.periodMillis);
     }
-    NodeWork charged = own.times(1 / (1 - Math.min(share, SHARE_MAX)));
-    double before = micros(measured, profile);
-    return Math.abs(micros(charged, profile) - before) > NOTICEABLE * before ? charged : measured;
+    return share > NOTICEABLE ? measured.times(1 / (1 - Math.min(share, SHARE_MAX))) : measured;
   }
 
   /** On a busy node, a firing shares its step and its socket operations with requests. */

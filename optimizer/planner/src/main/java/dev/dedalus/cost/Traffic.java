@@ -1,6 +1,7 @@
 package dev.dedalus.cost;
 
 import dev.dedalus.plan.Workload;
+import dev.dedalus.plan.WorkloadData;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -11,14 +12,14 @@ import java.util.OptionalInt;
  * @param entry the instance, modulo their number, that receives all requests declared {@code to
  *     any}; if absent, the instances take turns
  */
-public record Traffic(List<Kind> kinds, OptionalInt entry) {
+public record Traffic(List<Kind> kinds, WorkloadData data, OptionalInt entry) {
   public Traffic {
     kinds = List.copyOf(kinds);
   }
 
   /** Creates traffic that all instances receive in turn. */
   public Traffic(List<Kind> kinds) {
-    this(kinds, OptionalInt.empty());
+    this(kinds, WorkloadData.NONE, OptionalInt.empty());
   }
 
   /** Returns the traffic of a workload. */
@@ -26,12 +27,18 @@ public record Traffic(List<Kind> kinds, OptionalInt entry) {
     return new Traffic(
         workload.requests().stream()
             .map(load -> new Kind(load.name(), load.share(), load.payloadBytes()))
-            .toList());
+            .toList(),
+        workload.data(),
+        OptionalInt.empty());
   }
 
   /** Returns this traffic with one instance as its entry, as for the requests of one shard. */
   public Traffic enteringAt(int instance) {
-    return new Traffic(kinds, OptionalInt.of(instance));
+    return new Traffic(kinds, data, OptionalInt.of(instance));
+  }
+
+  Traffic withoutSetup() {
+    return new Traffic(kinds, new WorkloadData(data.fields(), List.of()), entry);
   }
 
   /**

@@ -1,47 +1,37 @@
 package dev.dedalus.cost;
 
+import dev.dedalus.cost.SimulatedClients.Sent;
 import dev.dedalus.courier.Courier;
 import dev.dedalus.courier.NodeSpace;
+import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepLimits;
-import dev.dedalus.placement.DeclaredTimers;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.contract.RouterProtocol;
 import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.simulation.Call;
 import dev.dedalus.simulation.network.Cardinalities;
 import dev.dedalus.simulation.network.NetworkListener;
 import dev.dedalus.simulation.network.ShardedNetwork;
-import dev.dedalus.simulation.network.SimulatedNetwork;
-import dev.dedalus.simulation.network.SimulationSettings;
-import dev.dedalus.value.Value;
-import dev.dedalus.value.Value.ClientValue;
-import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /**
- * Counts the work of a placement under traffic. A few sessions send waves of requests, each once
- * the network is quiet. The requests of a wave share steps, as on a busy node, so work that a step
- * does only once hardly counts. Kinds of requests and instances take turns, which keeps chance out
- * of the counts.
+ * Counts the work of a warm, healthy placement under traffic. Requests come in waves, each once the
+ * network is quiet. The requests of a wave share steps, as on a busy node, so work that a step does
+ * only once hardly counts.
  */
 final class TrafficRun {
-  static final int SESSIONS = 8;
   static final int WAVES = 2;
   static final int WAVE = 128;
+
   private static final int FIRST_WAVE = 16;
-  private static final int FIRST_FIRINGS_MAX = 8;
 
   /** The requests that run one at a time if whole waves exceed the budget. */
   private static final int SINGLE_REQUESTS = 8;
@@ -49,64 +39,59 @@ final class TrafficRun {
   /** A step with this many arrivals from a single request shows that messages multiply. */
   private static final int MULTIPLIED_ARRIVALS = 16;
 
-  /** Rounds of heartbeats, after which reads can bypass the log, for example. */
-  private static final int SETTLING_FIRINGS = 3;
+  /** The limits of a wait for an election or for replies. */
+  private static final long LONG_WAIT_MILLIS = 60_000;
 
-  private static final long DEFERRAL_MILLIS_MAX = 50;
+  private static final int LONG_WAIT_INSTANTS = 24;
+
+  /** The limits of a wait for heartbeats, and for the work that requests leave to timers. */
+  private static final long SHORT_WAIT_MILLIS = 2_000;
+
+  private static final int SHORT_WAIT_INSTANTS = 12;
+
+  /** How often the first wave is sent while it gets no reply. */
+  private static final int ATTEMPTS_MAX = 6;
 
   /** The exchanges of the courier after a wave. A cycle of messages would never end. */
   private static final int COURIER_ROUNDS = 24;
 
-  private static final long SEED = 20;
-  private static final long EVENTS_PER_WAVE = 20_000;
   private static final long ARRIVALS_ENOUGH = 20_000;
 
-  private final CheckedProgram program;
-  private final Traffic traffic;
-  private final Placement placement;
   private final SimulationBudget budget;
-  private final SimulatedNetwork network;
-  private final RequestFields fields = new RequestFields(new SplittableRandom(SEED));
-  private final double[] behind;
-  private final int[] sentOf;
-  private final Set<List<Value>> answered = new HashSet<>();
+  private final HealthyCluster cluster;
+  private final SimulatedClients clients;
   private final Optional<Courier> courier;
+  private final List<Call> counted = new ArrayList<>();
   private long courierMillis;
-  private int sent;
-  private int repliesSeen;
   private boolean inBackground;
-  private final List<Firing> fired = new ArrayList<>();
-
-  /** The counts before and after all periodic timers have fired for unanswered requests. */
-  record Firing(Cardinalities before, Cardinalities after) {}
 
   /**
    * The result of a run.
    *
-   * @param firings those during the counted requests
-   * @param timers the counts of one more firing, by period in milliseconds
+   * @param calls the counted requests
    * @param truncated whether the budget has ended the run in the middle of a request
    */
-  record Counts(
-      Cardinalities requests,
-      List<Firing> firings,
-      SortedMap<Long, Cardinalities> timers,
-      boolean truncated) {}
+  record Result(HealthyCluster.Counts counts, List<Call> calls, boolean truncated) {}
 
   private TrafficRun(
-      Placement placement, Traffic traffic, NetworkListener listener, long stepBytes) {
-    this.placement = placement;
+      Placement placement,
+      Traffic traffic,
+      Runnable cancellation,
+      NetworkListener listener,
+      long stepBytes) {
+    CheckedProgram program = placement.program();
     this.budget = new SimulationBudget(listener);
-    this.program = placement.program();
-    this.traffic = traffic;
-    this.network =
-        new SimulatedNetwork(
+    this.cluster =
+        new HealthyCluster(
             placement,
-            SimulationSettings.of(SEED)
-                .withoutWaiting()
-                .withFixedBudget(stepBytes)
-                .withMaxEvents(EVENTS_PER_WAVE),
-            budget);
+            budget,
+            stepBytes,
+            () -> {
+              cancellation.run();
+              budget.check();
+            });
+    this.clients = new SimulatedClients(program, traffic, cluster.execution.history(), budget);
+    ServerLinks links = ShardedNetwork.links(program, cluster.execution.network().networks()::get);
     this.courier =
         Optional.of(ServiceContract.of(program))
             .filter(ServiceContract::needsCourier)
@@ -115,52 +100,49 @@ final class TrafficRun {
                     contract,
                     1,
                     Courier.Rank.ONLY,
-                    ShardedNetwork.links(program, _ -> network),
+                    links,
                     NodeSpace.UNLIMITED,
                     () -> courierMillis));
-    this.behind = new double[traffic.kinds().size()];
-    this.sentOf = new int[traffic.kinds().size()];
   }
 
   /**
-   * Sends {@code WAVES * WAVE} requests, or fewer if the network does not become quiet or each
-   * request causes very many messages. The start is not counted: the timers before any traffic,
-   * such as an election, the first wave, and the heartbeats after it. Later, periodic timers fire
-   * only for unanswered requests, and keyed timers never fire.
+   * Counts {@code WAVES * WAVE} requests, or fewer if the network does not become quiet or each
+   * request causes very many messages. The start is not counted: elections, the first wave or the
+   * setup, and the heartbeats after it.
    *
    * <p>If that exceeds the {@link SimulationBudget} or the limits of a step, a new run sends single
-   * requests.
+   * requests, without a setup.
    *
    * @param beforeStep runs before every step, and can end the run with an exception
    * @throws dev.dedalus.evaluate.StepException if a single request makes a step exceed a limit
    * @throws IllegalArgumentException if the program has no such request
    */
-  static Counts count(
+  static Result count(
       Placement placement, Traffic traffic, Runnable beforeStep, NetworkListener listener) {
-    LongFunction<TrafficRun> start =
-        stepBytes -> new TrafficRun(placement, traffic, listener, stepBytes);
     try {
-      return start.apply(SimulationBudget.BYTES_MAX).waves(WAVES, WAVE, beforeStep);
+      return new TrafficRun(placement, traffic, beforeStep, listener, SimulationBudget.BYTES_MAX)
+          .waves(WAVES, WAVE);
     } catch (SimulationBudget.ExhaustedException | StepException _) {
-      return countSingly(start, beforeStep);
+      return countSingly(stepBytes ->
+          new TrafficRun(placement, traffic.withoutSetup(), beforeStep, listener, stepBytes));
     }
   }
 
-  private static Counts countSingly(LongFunction<TrafficRun> start, Runnable beforeStep) {
+  private static Result countSingly(LongFunction<TrafficRun> start) {
     try {
-      return start.apply(SimulationBudget.BYTES_MAX).singly(beforeStep);
+      return start.apply(SimulationBudget.BYTES_MAX).singly();
     } catch (StepException failure) {
       if (failure.limit() != StepException.Limit.MEMORY) {
         throw failure;
       }
       // This step cannot be divided, so it gets as much of the heap as it would on a node.
-      return start.apply(StepLimits.STANDARD.heapBytes()).singly(beforeStep);
+      return start.apply(StepLimits.STANDARD.heapBytes()).singly();
     }
   }
 
-  private Counts singly(Runnable beforeStep) {
+  private Result singly() {
     try {
-      return waves(SINGLE_REQUESTS, 1, beforeStep);
+      return waves(SINGLE_REQUESTS, 1);
     } catch (SimulationBudget.ExhaustedException _) {
       return truncated();
     } catch (StepException failure) {
@@ -171,157 +153,81 @@ final class TrafficRun {
     }
   }
 
-  private Counts truncated() {
-    return new Counts(network.cardinalities(), fired, new TreeMap<>(), true);
+  private Result truncated() {
+    return new Result(
+        new HealthyCluster.Counts(cluster.rawCounts(), new TreeMap<>()), List.of(), true);
   }
 
-  private Counts waves(int waves, int size, Runnable cancellation) {
-    Runnable beforeStep =
-        () -> {
-          cancellation.run();
-          budget.check();
-        };
-    boolean more = network.run(beforeStep);
-    network.resetCounts();
-    more = more && wave(Math.min(size, FIRST_WAVE), FIRST_FIRINGS_MAX, beforeStep);
-    for (int round = 0; round < SETTLING_FIRINGS && more; round++) {
-      network.armTimers(1);
-      more = network.runInTurns(beforeStep);
-    }
-    if (more) {
+  private Result waves(int waves, int size) {
+    warmUp(size);
+    if (cluster.isQuiet()) {
       budget.check();
-      network.resetCounts();
-      fired.clear();
+      cluster.beginCounting();
     }
-    for (int wave = 0; wave < waves && more; wave++) {
-      more = wave(size, 1, beforeStep) && arrivals() < ARRIVALS_ENOUGH;
+    for (int wave = 0;
+        wave < waves && cluster.isQuiet() && (wave == 0 || arrivals() < ARRIVALS_ENOUGH);
+        wave++) {
+      List<Sent> sent = clients.send(size);
+      sent.forEach(request -> counted.add(request.call()));
+      complete(sent, 1);
     }
-    if (more && defersWork(placement)) {
-      var _ = wave(1, 1, beforeStep);
-    }
-    Cardinalities requests = network.cardinalities();
-    return new Counts(
-        requests,
-        fired,
-        network.isQuiet() ? TimerRun.count(placement, network, beforeStep) : new TreeMap<>(),
-        false);
+    cluster.await(() -> false, SHORT_WAIT_MILLIS, SHORT_WAIT_INSTANTS);
+    return new Result(cluster.finish(), counted, false);
   }
 
-  /**
-   * A short keyed timer indicates work that waits for the next request, or else for that timer.
-   * Raft's followers apply the last wave only then, so one more request ends the run.
-   */
-  private static boolean defersWork(Placement placement) {
-    return placement.parts().stream()
-        .flatMap(part -> DeclaredTimers.keyedMillis(placement, part).values().stream())
-        .anyMatch(millis -> millis <= DEFERRAL_MILLIS_MAX);
+  private void warmUp(int size) {
+    cluster.drain();
+    cluster.await(() -> false, LONG_WAIT_MILLIS, LONG_WAIT_INSTANTS);
+    List<Sent> setup = clients.sendSetup(Math.min(size, FIRST_WAVE));
+    complete(setup.isEmpty() ? clients.send(Math.min(size, FIRST_WAVE)) : setup, ATTEMPTS_MAX);
+    while (!setup.isEmpty() && cluster.isQuiet()) {
+      setup = clients.sendSetup(size);
+      complete(setup, 1);
+    }
+    if (clients.needsReplies() && cluster.isQuiet()) {
+      complete(clients.send(size), 1);
+    }
+    cluster.await(() -> false, SHORT_WAIT_MILLIS, SHORT_WAIT_INSTANTS);
   }
 
-  /**
-   * Sends several requests at once, and runs until the network is quiet.
-   *
-   * @param firings the limit on the firings of timers while some request has no reply
-   * @return whether the network became quiet
-   */
-  private boolean wave(int requests, int firings, Runnable beforeStep) {
-    int wanted = answered() + requests;
-    for (int i = 0; i < requests && !traffic.kinds().isEmpty(); i++, sent++) {
-      submit(next(), new ClientValue(0, 1 + sent % SESSIONS), sent / SESSIONS);
+  /** Runs until requests have their replies, and a service has executed their messages. */
+  private void complete(List<Sent> requests, int attempts) {
+    BooleanSupplier areAnswered = () -> requests.stream().noneMatch(one -> one.call().isOpen());
+    for (int attempt = 1; !requests.isEmpty(); attempt++) {
+      cluster.drain();
+      cluster.await(areAnswered, LONG_WAIT_MILLIS, LONG_WAIT_INSTANTS);
+      if (attempt == attempts
+          || !cluster.isQuiet()
+          || !requests.stream().allMatch(one -> one.call().isOpen())) {
+        clients.learn(requests);
+        courier.ifPresent(this::deliverMessages);
+        return;
+      }
+      requests.forEach(clients::repeat);
     }
-    boolean quiet = network.runInTurns(beforeStep);
-    for (int i = 0; i < firings && quiet && answered() < wanted; i++) {
-      Cardinalities before = network.cardinalities();
-      network.armTimers(1);
-      quiet = network.runInTurns(beforeStep);
-      fired.add(new Firing(before, network.cardinalities()));
-    }
+  }
+
+  private void deliverMessages(Courier router) {
     courierMillis += 1_000;
     inBackground = true;
     budget.beginBackground();
-    for (int round = 0; round < COURIER_ROUNDS && quiet && courier.isPresent(); round++) {
-      readReplies();
-      courier.get().advance();
-      quiet = network.runInTurns(beforeStep);
+    for (int round = 0; round < COURIER_ROUNDS && cluster.isQuiet(); round++) {
+      for (ShardedNetwork.Notice notice : cluster.execution.network().takeNotices()) {
+        Message reply = notice.reply();
+        if (RouterProtocol.isReply(reply.relation())) {
+          router.received(0, RouterProtocol.read(router.contract(), reply.relation(), reply.row()));
+        }
+      }
+      router.advance();
+      cluster.drain();
     }
     budget.endBackground();
     inBackground = false;
-    return quiet;
-  }
-
-  /** Counts the requests that have at least one reply. */
-  private int answered() {
-    readReplies();
-    return answered.size();
-  }
-
-  private void readReplies() {
-    List<Message> replies = network.replies();
-    for (; repliesSeen < replies.size(); repliesSeen++) {
-      Message reply = replies.get(repliesSeen);
-      if (courier.isPresent() && RouterProtocol.isReply(reply.relation())) {
-        courier
-            .get()
-            .received(
-                0, RouterProtocol.read(courier.get().contract(), reply.relation(), reply.row()));
-      } else {
-        answered.add(List.of(reply.location(), id(reply)));
-      }
-    }
-  }
-
-  /**
-   * Returns the id of the request that a reply answers. Without an {@code id} column, each reply
-   * counts as distinct.
-   */
-  private Value id(Message reply) {
-    Relation relation = program.globals().get(reply.relation());
-    List<String> columns =
-        relation == null
-            ? List.of()
-            : relation.columns().stream().map(Relation.Column::name).toList();
-    int column = columns.indexOf("id");
-    return column < 0 ? Value.of(repliesSeen) : reply.row().get(column);
   }
 
   private long arrivals() {
-    return network.cardinalities().nodes().values().stream()
+    return cluster.rawCounts().nodes().values().stream()
         .mapToLong(Cardinalities.NodeCounts::receivedAll)
         .sum();
-  }
-
-  /** Returns the kind of request that is furthest behind its share. */
-  private int next() {
-    int next = 0;
-    double shares = 0;
-    for (int kind = 0; kind < behind.length; kind++) {
-      double share = traffic.kinds().get(kind).share();
-      shares += share;
-      behind[kind] += share;
-      next = behind[kind] > behind[next] ? kind : next;
-    }
-    behind[next] -= shares;
-    return next;
-  }
-
-  private void submit(int kind, ClientValue client, long id) {
-    Traffic.Kind chosen = traffic.kinds().get(kind);
-    Request request = program.request(chosen.request());
-    Relation relation = program.globals().get(request.relation());
-    if (relation == null) {
-      throw new IllegalArgumentException("no relation " + request.relation());
-    }
-    List<Value> columns = fields.draw(request, relation, id, chosen.payloadBytes());
-    budget.addMessage(columns);
-    budget.check();
-    int instances = program.component(request.component()).instances();
-    switch (request.target()) {
-      case ANY -> {
-        int instance = traffic.entry().orElse(sentOf[kind]) % instances;
-        network.submit(
-            client, request.relation(), columns, new NodeValue(request.component(), instance));
-      }
-      case ONLY, ALL -> network.submit(client, request.relation(), columns);
-    }
-    sentOf[kind]++;
   }
 }

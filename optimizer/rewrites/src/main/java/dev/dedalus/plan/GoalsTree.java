@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /** Goals and workloads as JSON trees. */
 final class GoalsTree {
   private static final int PODS_MAX = 10_000;
-  private static final int PAYLOAD_MAX = 4 << 20;
+  static final int PAYLOAD_MAX = 4 << 20;
   private static final List<String> GOALS =
       List.of(
           "throughputPerSecond",
@@ -116,6 +116,7 @@ final class GoalsTree {
           .put("tls", calls.tls())
           .put("tokens", calls.tokens());
     }
+    WorkloadDataTree.write(json, workload.data());
     return json;
   }
 
@@ -123,7 +124,7 @@ final class GoalsTree {
     List<Workload.RequestLoad> requests = new ArrayList<>();
     for (JsonCursor element :
         place
-            .object(List.of("requests", "clients", "transport", "tls", "tokens"))
+            .object(List.of("requests", "clients", "transport", "tls", "tokens", "fields", "setup"))
             .field("requests")
             .elements()) {
       element.object(List.of("name", "share", "payloadBytes", "keyed"));
@@ -140,7 +141,8 @@ final class GoalsTree {
         clients.isPresent()
             ? OptionalInt.of(clients.get().integer(1, Workload.CLIENTS_MAX))
             : OptionalInt.empty(),
-        calls(place));
+        calls(place),
+        WorkloadDataTree.read(place));
   }
 
   private static ClientCalls calls(JsonCursor place) throws PlanFormatException {

@@ -39,10 +39,25 @@ public record Plan(
   }
 
   /** Assembles the plan of a replay, without refusals. */
-  public static Plan of(CheckedProgram program, Workload workload, Goals goals, Replay replay, int routers, Prediction predicted) {
+  public static Plan of(
+      CheckedProgram program,
+      Workload workload,
+      Goals goals,
+      Replay replay,
+      int routers,
+      Prediction predicted) {
     String text = ProgramText.of(program);
     String hash = PlanHash.of(text, replay.steps(), replay.placement(), routers);
-    return new Plan(hash, text, goals, workload, replay.steps(), List.of(), replay.placement(), routers, predicted);
+    return new Plan(
+        hash,
+        text,
+        goals,
+        workload,
+        replay.steps(),
+        List.of(),
+        replay.placement(),
+        routers,
+        predicted);
   }
 
   /** Returns the unoptimized program with the fewest routers, without simulating its workload. */

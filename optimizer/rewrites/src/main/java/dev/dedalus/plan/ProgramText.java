@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * The canonical text of an unoptimized program, as plans contain it. It omits the tests, which
- * affect no plan.
+ * affect only its workload.
  */
 public final class ProgramText {
   private static final String FILE = "program";

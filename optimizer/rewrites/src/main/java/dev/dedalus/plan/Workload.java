@@ -11,7 +11,8 @@ import java.util.function.Predicate;
  * @param requests each with a share above 0; requests that are not listed are not sent
  * @param clients the number of sessions that share the load, if it is known
  */
-public record Workload(List<RequestLoad> requests, OptionalInt clients, ClientCalls calls) {
+public record Workload(
+    List<RequestLoad> requests, OptionalInt clients, ClientCalls calls, WorkloadData data) {
   /** The greatest number of clients that a workload can state. */
   public static final int CLIENTS_MAX = 1_000_000;
 
@@ -23,7 +24,7 @@ public record Workload(List<RequestLoad> requests, OptionalInt clients, ClientCa
   }
 
   public Workload(List<RequestLoad> requests, OptionalInt clients) {
-    this(requests, clients, ClientCalls.BINARY);
+    this(requests, clients, ClientCalls.BINARY, WorkloadData.NONE);
   }
 
   public Workload(List<RequestLoad> requests) {
@@ -41,6 +42,20 @@ public record Workload(List<RequestLoad> requests, OptionalInt clients, ClientCa
     public RequestLoad(String name, double share, int payloadBytes) {
       this(name, share, payloadBytes, false);
     }
+  }
+
+  /** Returns the same requests with other data. */
+  public Workload with(WorkloadData other) {
+    return new Workload(requests, clients, calls, other);
+  }
+
+  /** Returns the size of a request's fields, or the default if the workload does not list it. */
+  public int payloadBytes(String name) {
+    return requests.stream()
+        .filter(request -> request.name().equals(name))
+        .mapToInt(RequestLoad::payloadBytes)
+        .findFirst()
+        .orElse(PAYLOAD_BYTES);
   }
 
   /** Returns the share of the requests that have an idempotency key. */

@@ -51,11 +51,21 @@ public final class Execution {
       long seed,
       TimerPeriods periods,
       ExecutionListener listener) {
+    this(compiled, shards, SimulationSettings.of(seed), periods, listener);
+  }
+
+  /** Starts all nodes, with the seed and the limits of some settings. */
+  public Execution(
+      CompiledPlacement compiled,
+      int shards,
+      SimulationSettings base,
+      TimerPeriods periods,
+      ExecutionListener listener) {
     this.compiled = compiled;
-    this.seed = seed;
+    this.seed = base.seed();
     this.periods = periods;
     this.listener = listener;
-    SimulationSettings settings = SimulationSettings.of(seed).withManualTimers().withClocks(clocks);
+    SimulationSettings settings = base.withManualTimers().withClocks(clocks);
     this.network = new ShardedNetwork(compiled.functions(), shards, settings, ShardListener::new);
     this.history = new History(compiled.program(), network);
     attach();
@@ -186,6 +196,7 @@ public final class Execution {
         PhysicalNode node, boolean first, List<Fact> arrivals, StepResult result) {
       SimulatedProcess process = Objects.requireNonNull(own.get(node));
       steps++;
+      recorder.evaluated(node, first, arrivals, result);
       listener.evaluated(
           Execution.this, process, arrivals, result, process.stepped(first, result, nowMillis));
     }

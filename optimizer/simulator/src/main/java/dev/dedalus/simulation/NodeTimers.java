@@ -36,6 +36,11 @@ public final class NodeTimers {
       return arrival;
     }
 
+    /** Whether the timer has no key, and so waits for no row. */
+    public boolean isPeriodic() {
+      return declaration.after().isEmpty();
+    }
+
     public long periodMillis() {
       return declaration.periodMillis();
     }

@@ -93,6 +93,11 @@ public final class RoundScheduler {
     }
   }
 
+  /** Whether no message is in flight, and no timer has a firing left. */
+  public boolean isQuiet() {
+    return execution.processes().stream().noneMatch(this::isBusy);
+  }
+
   private boolean isBusy(SimulatedProcess process) {
     return process.isUp() && (process.scheduling().gateEvents() > 0 || hasArrivals(process));
   }
@@ -103,6 +108,9 @@ public final class RoundScheduler {
   }
 
   private List<NodeTimers.Timer> timersLeft(SimulatedProcess process) {
+    if (initialFirings == 0 && firingsLeft.isEmpty()) {
+      return List.of();
+    }
     return process.timers.armed().stream()
         .filter(timer -> firingsLeft.getOrDefault(timer, initialFirings) > 0)
         .toList();

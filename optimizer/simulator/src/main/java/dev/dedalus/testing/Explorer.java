@@ -1,5 +1,4 @@
 package dev.dedalus.testing;
-import java.util.function.Predicate;
 
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -41,8 +41,6 @@ public final class Explorer {
    * @param losesDisks whether nodes that declare {@code recovers from peers} lose their disks
    */
   public record Options(long seed, long runsMax, boolean losesDisks) {}
-
-
 
   /**
    * A run before its random choices.
@@ -98,7 +96,12 @@ public final class Explorer {
    * @param isKnown whether a failure of a check, by its name, lets the search continue
    * @return the reason of the first other failure
    */
-  public static Optional<String> findFailure(Placement placement, ScriptedTest test, long stepsMax, Runnable beforeRun, Predicate<String> isKnown) {
+  public static Optional<String> findFailure(
+      Placement placement,
+      ScriptedTest test,
+      long stepsMax,
+      Runnable beforeRun,
+      Predicate<String> isKnown) {
     TestSetup setup = new TestSetup(placement, test);
     SplittableRandom random = new SplittableRandom(1);
     for (long steps = 0; steps < stepsMax; ) {

@@ -1,6 +1,6 @@
 package dev.dedalus.testing;
-import dev.dedalus.courier.RowRouter;
 
+import dev.dedalus.courier.RowRouter;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.ReplicatedService;
@@ -26,7 +26,6 @@ import java.util.stream.Stream;
 final class MergedRead {
   /** With more combinations of instants, the reply is not checked. */
   private static final int COMBINATIONS_MAX = 256;
-
 
   private final Fact request;
   private final TestRun run;

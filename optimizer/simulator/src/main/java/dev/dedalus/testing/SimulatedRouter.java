@@ -162,7 +162,8 @@ final class SimulatedRouter {
             : Optional.empty();
     Attempt attempt = new Attempt(call, waitMillis > 0, merged);
     attempts.add(attempt);
-    network.observing(id -> merged.ifPresent(read -> mergedReads.put(id, read)),
+    network.observing(
+        id -> merged.ifPresent(read -> mergedReads.put(id, read)),
         () -> router.submit(request, waitMillis, outcome -> ended(attempt, outcome)));
   }
 
@@ -216,8 +217,12 @@ final class SimulatedRouter {
     served.computeIfAbsent(use.id(), _ -> new ArrayList<>()).add(use);
     MergedRead owner = mergedReads.get(use.id());
     List<MergedRead> reads =
-        owner != null ? List.of(owner) : attempts.stream().flatMap(one -> one.merged().stream()).toList();
-    network.ownRequest(use.id()).ifPresent(read -> reads.forEach(merged -> merged.served(read, use)));
+        owner != null
+            ? List.of(owner)
+            : attempts.stream().flatMap(one -> one.merged().stream()).toList();
+    network
+        .ownRequest(use.id())
+        .ifPresent(read -> reads.forEach(merged -> merged.served(read, use)));
   }
 
   /** Delivers the replies since the last call, and lets the router send what is due. */

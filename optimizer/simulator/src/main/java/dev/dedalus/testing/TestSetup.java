@@ -128,8 +128,8 @@ final class TestSetup {
 
   /** Returns the factory of real routers. */
   RowRouter.Factory routers() {
-    return ROUTERS.orElseThrow(
-        () -> new IllegalStateException("the fault search of this service needs the module node-image"));
+    return ROUTERS.orElseThrow(() ->
+        new IllegalStateException("the fault search of this service needs the module node-image"));
   }
 
   boolean isTimed() {

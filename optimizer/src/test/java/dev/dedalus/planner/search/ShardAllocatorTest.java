@@ -33,7 +33,9 @@ class ShardAllocatorTest {
     }
     ShardSizing chosen = new ShardAllocator(KV, Aims.pods(pods)).best().orElseThrow();
     assertTrue(chosen.pods() <= pods, chosen::toString);
-    assertTrue(chosen.busiestMicros() <= 1.08 * best, chosen + " against " + best);
+    assertTrue(
+        chosen.busiestMicros() <= ShardCoefficients.LOAD_TOLERANCE * 1.02 * best,
+        chosen + " against " + best);
   }
 
   /** If one of these plans changes, its speed-up must be measured again. */

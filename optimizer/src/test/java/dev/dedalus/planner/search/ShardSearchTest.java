@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
 import dev.dedalus.plan.Aims;
+import dev.dedalus.plan.FieldValues;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
@@ -16,6 +17,7 @@ import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.plan.ShardedPrograms;
 import dev.dedalus.plan.Workload;
+import dev.dedalus.plan.WorkloadData;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
@@ -40,7 +42,12 @@ class ShardSearchTest {
     assertEquals(1, shards(Goals.NONE));
     assertEquals(1, shards(Aims.pods(4)));
     // Two more pods would partition the replicas, but then the one router is almost as busy.
-    assertEquals(1, shards(Aims.withRouters(6, Goals.Entry.ROUTERS, 1)));
+    Workload updates =
+        Workload.equalShares(STORE)
+            .with(WorkloadData.NONE.with("key", new FieldValues.Recurring(100, 0)));
+    PlanResult oneRouter =
+        Planner.plan(STORE, updates, Aims.withRouters(6, Goals.Entry.ROUTERS, 1));
+    assertEquals(1, ((PlanResult.Planned) oneRouter).plan().placement().shards());
     assertEquals(1, shards(Aims.throughput(1_000)));
   }
 

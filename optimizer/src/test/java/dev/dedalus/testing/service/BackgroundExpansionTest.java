@@ -15,7 +15,6 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.replicated.ExpansionProof;
 import dev.dedalus.testing.Tested;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -82,8 +81,7 @@ class BackgroundExpansionTest {
   void theCostModelCountsEachMessage() {
     Measurement measured =
         Meter.measure(
-            Placement.asWritten(RELAY),
-            new Traffic(List.of(new Traffic.Kind("pass", 1, 8)), OptionalInt.empty()));
+            Placement.asWritten(RELAY), new Traffic(List.of(new Traffic.Kind("pass", 1, 8))));
     // The request, its reply, two notes and an echo.
     assertEquals(5, measured.router().received(), 0.5);
   }

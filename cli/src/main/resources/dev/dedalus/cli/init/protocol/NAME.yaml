@@ -6,7 +6,9 @@ kind: DedalusProtocol
 metadata: {name: NAME}
 spec:
   program: {configMapRef: {name: NAME-program, key: NAME.ded}}
-  # The expected share and size of each request. The planner uses them to find the bottleneck.
-  workload: {requests: [{name: claim, share: 0.5, payloadBytes: 16}, {name: release, share: 0.5, payloadBytes: 16}]}
+  # The expected requests and their values. The planner uses them to find the bottleneck.
+  workload:
+    requests: [{name: claim, share: 0.5, payloadBytes: 16}, {name: release, share: 0.5, payloadBytes: 16}]
+    fields: {claim.name: {unique: true}, release.name: {from: name}}
   # The pod budget, including routers.
   goals: {maxPods: 4}

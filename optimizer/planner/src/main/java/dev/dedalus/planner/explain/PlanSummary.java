@@ -31,6 +31,8 @@ final class PlanSummary {
     summary.add("Bottleneck:", summary.bottleneck());
     summary.add("Next step:", summary.remedy());
     summary.addObstacles();
+    WorkloadNotes.of(plan.plan().program(), plan.before().loads().measured())
+        .ifPresent(note -> summary.add("Workload:", note));
     ClientNotes.ofHttp(plan).ifPresent(note -> summary.add("HTTP:", note));
     ClientNotes.ofKeys(plan).ifPresent(note -> summary.add("Keys:", note));
     CheckedProgram program = plan.plan().program();

@@ -128,6 +128,10 @@ public record PlanningProblem(
 
   Plan plan(Replay replay, List<Refusal> refusals, int routers, Prediction predicted) {
     return Plan.of(program, workload, goals, replay, routers, predicted)
-        .withRefusals(Stream.concat(dropped.truncation().stream(), refusals.stream()).distinct().limit(Refusals.MOST).toList());
+        .withRefusals(
+            Stream.concat(dropped.truncation().stream(), refusals.stream())
+                .distinct()
+                .limit(Refusals.MOST)
+                .toList());
   }
 }

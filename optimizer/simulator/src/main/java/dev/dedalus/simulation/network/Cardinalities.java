@@ -3,6 +3,7 @@ package dev.dedalus.simulation.network;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongBinaryOperator;
 
 /**
  * The counts of a simulated run, from which the cost model works.
@@ -43,6 +44,13 @@ public record Cardinalities(long requests, SortedMap<String, NodeCounts> nodes) 
   /** Returns the facts that a rule derived on all nodes. */
   public long derived(String rule) {
     return nodes.values().stream().mapToLong(node -> node.derived(rule)).sum();
+  }
+
+  /** Combines each count with that of another run of the same placement. The requests stay. */
+  public Cardinalities combine(Cardinalities other, LongBinaryOperator operator) {
+    SortedMap<String, NodeCounts> combined = new TreeMap<>(nodes);
+    combined.replaceAll((name, own) -> own.combine(other.node(name), operator));
+    return new Cardinalities(requests, combined);
   }
 
   /** Divides a count by the number of requests, or returns 0 without requests. */
@@ -88,6 +96,23 @@ public record Cardinalities(long requests, SortedMap<String, NodeCounts> nodes) 
     /** Returns the arrivals of all relations. */
     public long receivedAll() {
       return sum(received);
+    }
+
+    private NodeCounts combine(NodeCounts other, LongBinaryOperator operator) {
+      return new NodeCounts(
+          operator.applyAsLong(steps, other.steps),
+          operator.applyAsLong(ticks, other.ticks),
+          combine(sent, other.sent, operator),
+          combine(received, other.received, operator),
+          combine(derived, other.derived, operator));
+    }
+
+    private static SortedMap<String, Long> combine(
+        SortedMap<String, Long> own, SortedMap<String, Long> other, LongBinaryOperator operator) {
+      SortedMap<String, Long> all = new TreeMap<>(own);
+      other.keySet().forEach(name -> all.putIfAbsent(name, 0L));
+      all.replaceAll((name, count) -> operator.applyAsLong(count, other.getOrDefault(name, 0L)));
+      return all;
     }
 
     private static long sum(SortedMap<String, Long> counts) {
