@@ -54,7 +54,10 @@ import picocli.CommandLine.Option;
       "  dedalus bench --requests 1000000 crds/samples/voting-small.yaml",
       "  dedalus bench --transport Http --url http://localhost:8080 crds/samples/store.yaml",
       "",
-      "The command checks that each request gets one of its declared replies, and does not restart a process that dies. The manifest's workload determines the kinds, sizes and values of the requests, as it does for the planner. Its setup precedes the warm-up, except with --url and --requests. WALs are temporary files.",
+      "The command checks that each request gets one of its declared replies, and does"
+          + " not restart a process that dies. The manifest's workload determines the kinds,"
+          + " sizes and values of the requests, as it does for the planner. Its setup precedes"
+          + " the warm-up, except with --url and --requests. WALs are temporary files.",
       "",
       "Closed loop: Compare only runs with the same --outstanding, because the cost of a"
           + " request depends on how many requests share a step. With `sharded by`, the baseline"
@@ -71,7 +74,12 @@ import picocli.CommandLine.Option;
           + " of a replicated log to the leader, once that has answered. With single HTTP calls,"
           + " each request in flight has its own connection.",
       "",
-      "Warm-up: It ends when the throughput of the last 8 s is at most 3 percent above that of the 8 s before, or when the JIT compilers have settled. With --machine or --rate, only the compilers count. With --threads, one JVM compiles the shared code once. The CPU time then covers each node's own threads, but memory and garbage collection cover all nodes. --bind and the options for TLS and access rules cannot be combined with --threads.",
+      "Warm-up: It ends when the throughput of the last 8 s is at most 3 percent above"
+          + " that of the 8 s before, or when the JIT compilers have settled. With --machine"
+          + " or --rate, only the compilers count. With --threads, one JVM compiles the shared"
+          + " code once. The CPU time then covers each node's own threads, but memory and"
+          + " garbage collection cover all nodes. --bind and the options for TLS and access"
+          + " rules cannot be combined with --threads.",
       "",
       "Comparison: --compare starts both sides, and loads them in turn. It prints the ratio"
           + " of the busiest nodes' median CPU time per request, and the predicted throughput ratio."
@@ -88,7 +96,8 @@ import picocli.CommandLine.Option;
           + " loaded at once if their quotas fit together. Choose such a quota, because only then do"
           + " cold CPU caches and other load on the host affect both sides equally.",
       "",
-      "Exits with status 1 if a request got no reply or an undeclared one, with status 3 if a node died, and with status 130 if the benchmark was interrupted."
+      "Exits with status 1 if a request got no reply or an undeclared one, with status"
+          + " 3 if a node died, and with status 130 if the benchmark was interrupted."
     })
 final class BenchCommand implements Callable<Integer> {
   private static final int ROUNDS_MAX = 100;

@@ -81,7 +81,8 @@ final class LoadOptions {
       names = "--warmup",
       paramLabel = "N",
       description =
-          "Minimum warm-up in seconds (default: ${DEFAULT-VALUE}). The warm-up then continues until the throughput is level.")
+          "Minimum warm-up in seconds (default: ${DEFAULT-VALUE}). The warm-up then"
+              + " continues until the throughput is level.")
   private int warmup = 3;
 
   @Option(
@@ -180,7 +181,10 @@ final class LoadOptions {
     Map<String, Double> growth = new HashMap<>();
     for (Request request : inputs.program().requests()) {
       RequestShape shape = RequestShape.of(inputs.program(), request.relation(), 0);
-      String key = shape.shardKey().orElseThrow();
+      if (shape.shardKey().isEmpty()) {
+        continue; // a read from all shards
+      }
+      String key = shape.shardKey().get();
       FieldValues.Recurring stated =
           workload.data().of(shape.name(), key).orElse(null)
                   instanceof FieldValues.Recurring recurring

@@ -181,12 +181,16 @@ public record ProtocolSpec(
           @Nullable WorkloadTransport transport,
       @JsonInclude(JsonInclude.Include.NON_EMPTY)
           @JsonPropertyDescription(
-              "The values of the requests' fields, by the name of a field in all requests, or by `REQUEST.FIELD`. Set one of `values`, `unique` and `from` for each. The planner and `dedalus bench` generate requests accordingly.")
+              "The values of the requests' fields, by the name of a field in all requests, or"
+                  + " by `REQUEST.FIELD`. Set one of `values`, `unique` and `from` for each. The"
+                  + " planner and `dedalus bench` generate requests accordingly.")
           @Size(max = 256)
           Map<String, WorkloadField> fields,
       @JsonInclude(JsonInclude.Include.NON_EMPTY)
           @JsonPropertyDescription(
-              "The requests that precede the workload, in order, such as those that fill a table or subscribe to a topic. Only the planner's simulation and `dedalus bench` send them. If omitted, the program's tests determine them.")
+              "The requests that precede the workload, in order, such as those that fill a"
+                  + " table or subscribe to a topic. Only the planner's simulation and `dedalus bench`"
+                  + " send them. If omitted, the program's tests determine them.")
           @Size(max = 16)
           List<SetupRequests> setup) {
     public Workload {

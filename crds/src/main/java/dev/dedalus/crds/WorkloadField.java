@@ -10,17 +10,20 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record WorkloadField(
     @JsonPropertyDescription(
-            "The number of distinct values. The default is 10,000 for a string or a shard key, and 1,000 for an integer. Values of type `bytes` do not recur by default.")
+            "The number of distinct values. The default is 10,000 for a string or a shard"
+                + " key, and 1,000 for an integer. Values of type `bytes` do not recur by default.")
         @Min(1)
         @Max(10_000_000)
         @Nullable Integer values,
     @JsonPropertyDescription(
-            "The skew of the `values`, as the exponent of a Zipfian distribution, such as 0.99. If omitted, all values are equally frequent.")
+            "The skew of the `values`, as the exponent of a Zipfian distribution, such as"
+                + " 0.99. If omitted, all values are equally frequent.")
         @Min(0)
         @Max(4)
         @Nullable Double zipf,
     @JsonPropertyDescription("If true, each request has a new value, as with the id of an order.")
         @Nullable Boolean unique,
     @JsonPropertyDescription(
-            "The column of an earlier reply whose value the field takes, such as a token. The request's other fields repeat those of the request that got this reply.")
+            "The column of an earlier reply whose value the field takes, such as a token. The"
+                + " request's other fields repeat those of the request that got this reply.")
         @Nullable String from) {}

@@ -35,7 +35,12 @@ enum ProductModule {
       "simulation trace",
       "testing.service",
       "testing testing.sharding"),
-  PLANNER(List.of(SIMULATOR), "cost planner.candidates", "planner.search", "planner.explain"),
+  PLANNER(
+      List.of(SIMULATOR),
+      "workload",
+      "cost planner.candidates",
+      "planner.search",
+      "planner.explain"),
   TOOLS(
       List.of(PLANNER),
       "convert.grammar advice.compare advice.source",

@@ -101,7 +101,7 @@ public final class RequestMix {
   }
 
   boolean isSharded() {
-    return kinds.getFirst().shape().shardKey().isPresent();
+    return kinds.stream().anyMatch(kind -> kind.shape().shardKey().isPresent());
   }
 
   /** Returns the distribution of the shard keys, if they recur. */

@@ -44,7 +44,9 @@ class WorkloadNotesTest {
   @Test
   void emptyTablesAreReportedWithTheRemedy() {
     assertEquals(
-        "In the simulation, 100 % of the `get` requests get `missing`, and requests hardly ever cause a message on `touch`. If real requests differ, describe their values in workload.fields, and the requests that precede them in workload.setup.",
+        "In the simulation, 100 % of the `get` requests get `missing`, and requests"
+            + " hardly ever cause a message on `touch`. If real requests differ, describe their"
+            + " values in workload.fields, and the requests that precede them in workload.setup.",
         notes(WorkloadData.NONE).orElseThrow());
   }
 

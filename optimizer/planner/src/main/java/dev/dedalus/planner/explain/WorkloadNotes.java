@@ -53,7 +53,8 @@ final class WorkloadNotes {
         : Optional.of(
             "In the simulation, "
                 + String.join(", and ", findings)
-                + ". If real requests differ, describe their values in workload.fields, and the requests that precede them in workload.setup.");
+                + ". If real requests differ, describe their values in workload.fields, and the"
+                + " requests that precede them in workload.setup.");
   }
 
   /** Describes a request that mostly fails, or that hardly ever gets its first declared reply. */
