@@ -200,8 +200,8 @@ class KeyIndependenceTest {
     Counterexample example = assertInstanceOf(Counterexample.class, check(sharded));
     assertEquals(
         List.of(
-            "acquire(1, 1, \"b\", 300);  // shard 1",
-            "acquire(2, 2, \"a\", 100);  // shard 0",
+            "acquire(1, 1, \"a\", 300);  // shard 0",
+            "acquire(2, 2, \"b\", 200);  // shard 1",
             "last reply without shards: acquired(2, 1001)",
             "last reply with 2 shards: acquired(2, 1000)"),
         example.lines());
