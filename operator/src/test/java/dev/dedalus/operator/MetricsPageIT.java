@@ -40,12 +40,12 @@ class MetricsPageIT {
         fixture.apply(
             "echo", OperatorFixture.ECHO.replace("durability: {mode: Ephemeral}", BACKUP));
         fixture.makeReady("echo");
-        SortedSet<String> served = names(SERVED, operator.get("/q/metrics"));
         SortedSet<String> described = names(NAME, MetricsPageTest.operatorPart());
         for (String name : described) {
-          assertTrue(
-              served.stream().anyMatch(one -> one.startsWith(name)), name + " is not served");
+          // A meter can appear after the status has been written.
+          operator.await("/q/metrics", "\n" + name);
         }
+        SortedSet<String> served = names(SERVED, operator.get("/q/metrics"));
         for (String name : served) {
           assertTrue(described.stream().anyMatch(name::startsWith), name + " is not described");
         }

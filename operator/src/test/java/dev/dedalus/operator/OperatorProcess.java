@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,8 @@ import java.util.jar.JarFile;
 
 /** The operator as it is deployed: the process that its image runs. */
 final class OperatorProcess implements AutoCloseable {
+  private static final int LOOKS_MAX = 600;
+
   /** What the process calls itself at the API server. */
   static final String USER_AGENT = "operator-process";
 
@@ -194,5 +197,16 @@ final class OperatorProcess implements AutoCloseable {
   public void close() {
     stop();
     process.onExit().join();
+  }
+
+  /** Waits until a page contains a text, and returns that page. */
+  String await(String path, String text) throws Exception {
+    String last = "";
+    for (int i = 0; i < LOOKS_MAX && !last.contains(text); i++) {
+      LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+      last = get(path);
+    }
+    assertTrue(last.contains(text), last);
+    return last;
   }
 }

@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
-import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -15,7 +13,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("its operator watches all namespaces")
 class PageProcessIT {
   private static final int HEAP = 128;
-  private static final int LOOKS_MAX = 600;
 
   private final TestCluster cluster;
 
@@ -31,19 +28,10 @@ class PageProcessIT {
       try (OperatorProcess operator =
           OperatorProcess.start(cluster.kubeconfig(), "shown", HEAP, lease)) {
         fixture.apply("echo", OperatorFixture.ECHO);
-        await(operator, "/ui/picture.json", "\"protocol\":\"echo\"");
-        await(operator, "/ui/shown/echo/picture.json", "\"name\":\"server-0-0\"");
+        operator.await("/ui/picture.json", "\"protocol\":\"echo\"");
+        operator.await("/ui/shown/echo/picture.json", "\"name\":\"server-0-0\"");
         assertTrue(operator.get("/ui/").startsWith("<!doctype html>"));
       }
     }
-  }
-
-  private static void await(OperatorProcess operator, String path, String text) throws Exception {
-    String last = "";
-    for (int i = 0; i < LOOKS_MAX && !last.contains(text); i++) {
-      LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
-      last = operator.get(path);
-    }
-    assertTrue(last.contains(text), last);
   }
 }
