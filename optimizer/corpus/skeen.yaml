@@ -3,5 +3,6 @@ kind: DedalusProtocol
 metadata: {name: skeen}
 spec:
   program: {configMapRef: {name: skeen-program, key: skeen.ded}}
+  workload: {transport: Binary}
   goals: {maxPods: 40}
   access: {from: [{podSelector: {}}]}

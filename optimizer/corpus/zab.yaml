@@ -3,5 +3,6 @@ kind: DedalusProtocol
 metadata: {name: zab}
 spec:
   program: {configMapRef: {name: zab-program, key: zab.ded}}
+  workload: {transport: Binary}
   goals: {maxPods: 40}
   access: {from: [{podSelector: {}}]}

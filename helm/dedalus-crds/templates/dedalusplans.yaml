@@ -285,6 +285,10 @@ spec:
                         type: number
                       description: "The predicted CPU use of a pod at the autoscaler's target, in cores, by the name of its part or `router`. It determines the default CPU requests. The field is absent unless the autoscaler asked for the plan."
                       type: object
+                    transport:
+                      description: "The transport of the clients for which the plan was made. The field is absent for `Binary`, which then also applies to the next plan if the spec states no transport."
+                      maxLength: 16
+                      type: string
                     wouldHelp:
                       description: "Rewrites that would have improved the plan but could not be applied, each with the reason."
                       items:

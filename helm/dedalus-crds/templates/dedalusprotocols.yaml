@@ -1147,6 +1147,11 @@ spec:
                       maximum: 1000000.0
                       minimum: 1.0
                       type: integer
+                    concurrency:
+                      description: "The number of requests that all clients together have in flight at peak load. The planner then chooses only a plan that is faster at this load. If omitted, it assumes enough requests to saturate the plan."
+                      maximum: 1000000.0
+                      minimum: 1.0
+                      type: integer
                     fields:
                       additionalProperties:
                         properties:
@@ -1219,7 +1224,7 @@ spec:
                       maxItems: 16
                       type: array
                     transport:
-                      description: "How most clients send requests: `Http` for one call each, `Batches` as the clients for Go and Python do, or `Binary` as the Java client does. The planner divides the pods between routers and nodes accordingly, and `dedalus bench` sends such load. Routers accept all three in any case. If omitted, the planner assumes `Binary`, which costs least."
+                      description: "How most clients send requests: `Http` for one call each, `Batches` as the clients for Go and Python do, or `Binary` as the Java client does. The planner divides the pods between routers and nodes accordingly, and `dedalus bench` sends such load. Routers accept all three in any case. If omitted, the planner assumes `Http`, which costs most, or `Binary` if `clients` is set."
                       enum:
                         - Batches
                         - Binary

@@ -91,7 +91,8 @@ import picocli.CommandLine.Option;
           + " time for which processes are throttled, so many requests must be in flight to saturate"
           + " the busiest process.",
       "",
-      "With both --machine and --compare, the plan's --outstanding is multiplied by the"
+      "With both --machine and --compare, and without"
+          + " workload.concurrency, the plan's --outstanding is multiplied by the"
           + " largest partition count of any part, up to 4,000 for each router. Both sides are"
           + " loaded at once if their quotas fit together. Choose such a quota, because only then do"
           + " cold CPU caches and other load on the host affect both sides equally.",

@@ -77,7 +77,7 @@ final class ExplainCommand implements Callable<Integer> {
         new ProgramLoader(terminal, source, output.format().ofErrors())
             .read()
             .orElseThrow(() -> CommandException.input("cannot analyze " + source.file()));
-    Inputs inputs = source.profile().map(read::on).orElse(read);
+    Inputs inputs = source.profiled(read);
     return observe(inputs.name(), inputs.profile()).with(inputs);
   }
 

@@ -46,7 +46,7 @@ final class LoadOptions {
       names = "--outstanding",
       paramLabel = "N",
       description =
-          "Number of requests in flight (default: "
+          "Number of requests in flight (default: workload.concurrency, or "
               + OUTSTANDING
               + ", or "
               + OUTSTANDING_SMALL
@@ -221,9 +221,10 @@ final class LoadOptions {
    */
   BenchOptions ofPlan(
       String name, Plan plan, int protocols, boolean hasQuotas, boolean isCompared) {
-    int each = outstanding(hasQuotas);
+    int each = outstanding(hasQuotas, plan.workload());
     int most = Math.min(LoadRun.OUTSTANDING_MAX, Math.max(each, OUTSTANDING_OPEN * plan.routers()));
-    int times = isCompared && hasQuotas && rate.isEmpty() ? CpuQuotaSetup.partitionsMost(plan) : 1;
+    boolean saturates = rate.isEmpty() && plan.workload().concurrency().isEmpty();
+    int times = isCompared && hasQuotas && saturates ? CpuQuotaSetup.partitionsMost(plan) : 1;
     BenchOptions options =
         options(
             name,
@@ -238,7 +239,8 @@ final class LoadOptions {
 
   /** Returns the settings for a protocol whose metrics are out of reach. */
   BenchOptions ofRemote(Inputs inputs) {
-    return options(inputs.name(), "running", inputs.workload(), outstanding(false));
+    return options(
+        inputs.name(), "running", inputs.workload(), outstanding(false, inputs.workload()));
   }
 
   /** The throughput of an open loop is level from its start. */
@@ -264,6 +266,13 @@ final class LoadOptions {
             .withSeed(new SplittableRandom().nextLong());
     BenchOptions paced = rate.map(timed::offering).orElse(timed);
     return requests.map(paced::sending).orElse(paced);
+  }
+
+  private int outstanding(boolean hasQuotas, Workload workload) {
+    return outstanding.isEmpty() && rate.isEmpty() && workload.concurrency().isPresent()
+        ? Math.clamp(
+            workload.concurrency().getAsInt(), connections.orElse(1), LoadRun.OUTSTANDING_MAX)
+        : outstanding(hasQuotas);
   }
 
   private int outstanding(boolean hasQuotas) {

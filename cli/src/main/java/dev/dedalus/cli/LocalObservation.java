@@ -90,8 +90,6 @@ record LocalObservation(Deployment deployment, ObservedLoad load) {
   /** A plan for binary clients does not record its access, so this assumes the default. */
   private static ClientCalls plannedAccess(Plan plan) {
     ClientCalls calls = plan.workload().calls();
-    return calls.equals(ClientCalls.BINARY)
-        ? new ClientCalls(ClientTransport.HTTP, true, false)
-        : calls;
+    return calls.equals(ClientCalls.BINARY) ? ClientCalls.DEFAULT : calls;
   }
 }

@@ -15,7 +15,6 @@ import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cli.tune.AdvisedOutcome;
 import dev.dedalus.cli.tune.EditableTexts;
-import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.crds.BudgetSettings;
 import dev.dedalus.crds.DedalusProtocol;
 import dev.dedalus.crds.manifest.Manifest;
@@ -151,24 +150,23 @@ final class ProgramLoader {
       return stored.map(plan -> unchanged(plan, Optional.empty()));
     }
     ReadResult reading = admit(InputReader.read(text, source.parameters()), named);
-    Optional<MachineProfile> profile = source.profile();
     Optional<PostponedUpgrade> upgrade =
         data.plan().map(_ -> new PostponedUpgrade(data, reading, source.parameters()));
     Optional<String> warning = upgrade.flatMap(PostponedUpgrade::forRemovedForm);
     if (warning.isEmpty()) {
-      Optional<Inputs> inputs =
-          accept(reading).map(change).map(read -> read.on(profile.orElse(read.profile())));
-      if (inputs.isEmpty()) {
+      Optional<Inputs> read = accept(reading).map(change);
+      if (read.isEmpty()) {
         return Optional.empty();
       }
-      AdvisedOutcome outcome = plan(reading, inputs.get(), choice);
+      Inputs inputs = source.profiled(read.get());
+      AdvisedOutcome outcome = plan(reading, inputs, choice, named.apply(inputs.name()));
       PlanningOutcome planning = outcome.planning();
       // Refused steps are the user's own input, and so an ordinary error.
       if (choice.steps().isEmpty() || planning.findings().isEmpty()) {
-        warning = upgrade.flatMap(one -> one.after(inputs.get(), planning));
+        warning = upgrade.flatMap(one -> one.after(inputs, planning));
       }
       if (warning.isEmpty()) {
-        return planned(reading, inputs.get(), outcome);
+        return planned(reading, inputs, outcome);
       }
     }
     terminal.errors().print(warning.get());
@@ -176,10 +174,11 @@ final class ProgramLoader {
   }
 
   private static ReadResult admit(ReadResult read, Function<String, StoredData> named) {
-    ReadResult tested = ShardingFindings.addTo(read);
-    return tested.runnable().filter(inputs -> named.apply(inputs.name()).isOf(inputs)).isPresent()
-        ? tested.forStoredData()
-        : tested;
+    StoredData data =
+        read.runnable().map(inputs -> named.apply(inputs.name())).orElse(StoredData.NONE);
+    ReadResult tested =
+        ShardingFindings.addTo(data.hasBinaryClients() ? read.binaryByDefault() : read);
+    return tested.runnable().filter(data::isOf).isPresent() ? tested.forStoredData() : tested;
   }
 
   /** Prepares a stored plan, with the name and the other settings of a manifest if there is one. */
@@ -246,7 +245,8 @@ final class ProgramLoader {
     return plan;
   }
 
-  private AdvisedOutcome plan(ReadResult reading, Inputs inputs, PlanOptions choice)
+  private AdvisedOutcome plan(
+      ReadResult reading, Inputs inputs, PlanOptions choice, StoredData data)
       throws CommandException {
     if (choice.base()) {
       return new AdvisedOutcome(PlanningOutcome.base(reading, inputs));
@@ -256,7 +256,17 @@ final class ProgramLoader {
           PlanningOutcome.follow(reading, inputs, TextFile.read(choice.steps().get())));
     }
     terminal.progress("planning ...");
-    return AdvisedOutcome.search(reading, inputs);
+    PlanningOutcome planning = PlanningOutcome.search(reading, inputs);
+    Optional<Plan> successor =
+        planning.findings().isEmpty() ? Optional.empty() : data.successor(reading, inputs);
+    if (successor.isEmpty()) {
+      return AdvisedOutcome.of(planning, reading, inputs);
+    }
+    terminal
+        .errors()
+        .print(DiagnosticText.print(planning.findings().stream().map(Finding::asWarning).toList()));
+    terminal.errors().println("note: the stored plan misses this goal too, so its successor runs");
+    return new AdvisedOutcome(new PlanningOutcome(successor.get()));
   }
 
   /** Prints errors, also to standard output if the output format is JSON. */

@@ -4,6 +4,7 @@ import dev.dedalus.cli.input.TextFile;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.ProfileJson;
+import dev.dedalus.inputs.Inputs;
 import dev.dedalus.syntax.SourceText;
 import java.nio.file.Path;
 import java.util.Map;
@@ -33,6 +34,13 @@ final class SourceArguments {
       description = "Plan with this machine profile, written by 'dedalus calibrate'.")
   private Optional<Path> profile = Optional.empty();
 
+  SourceArguments() {}
+
+  /** Names a file without parameters and without a profile. */
+  SourceArguments(Path file) {
+    this.file = file;
+  }
+
   Path file() {
     return file;
   }
@@ -52,6 +60,17 @@ final class SourceArguments {
     } catch (IllegalArgumentException e) {
       throw CommandException.input(text.name() + " is not a machine profile: " + e.getMessage());
     }
+  }
+
+  /** Returns some inputs with the profile of the option, if there is one. */
+  Inputs profiled(Inputs inputs) throws CommandException {
+    Optional<MachineProfile> given = profile();
+    Optional<String> mismatch = given.flatMap(one -> one.components().mismatch(inputs.program()));
+    if (mismatch.isPresent()) {
+      throw CommandException.input(
+          profile.orElseThrow() + " " + mismatch.get() + "; run dedalus calibrate with " + file);
+    }
+    return given.map(inputs::on).orElse(inputs);
   }
 
   /** The words that say this, as a shell takes them. */

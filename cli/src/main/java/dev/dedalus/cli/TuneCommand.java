@@ -154,7 +154,7 @@ final class TuneCommand implements Callable<Integer> {
                     file.name()
                         + " uses a program of the library, which cannot be edited;"
                         + " `dedalus explain` shows what limits its plan"));
-    Inputs profiled = source.profile().map(inputs.get()::on).orElse(inputs.get());
+    Inputs profiled = source.profiled(inputs.get());
     MachineProfile profile = profiled.profile();
     PlanningOutcome planning = plan(reading, profiled, limit);
     loader.report(planning.findings());

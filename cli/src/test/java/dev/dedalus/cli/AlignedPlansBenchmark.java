@@ -120,7 +120,7 @@ kind: DedalusProtocol
 metadata: {name: aligned}
 spec:
   program: {library: benchmark/%s}
-  workload: {%s}
+  workload: {transport: Binary, %s}
   goals: {maxPods: %d}
   durability: {mode: Ephemeral}
   access: {routers: {min: %d, max: %<d}}

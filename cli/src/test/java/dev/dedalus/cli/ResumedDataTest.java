@@ -52,9 +52,23 @@ class ResumedDataTest {
 
   @Test
   void aPlanAfterTheOptionBaseMayAddShards() throws Exception {
-    Plan base = resume(StoredData.NONE, library("chain", 8), "--base").orElseThrow().plan();
+    String binary = library("chain", 8) + "  workload: {transport: Binary}\n";
+    Plan base = resume(StoredData.NONE, binary, "--base").orElseThrow().plan();
 
     assertTrue(resume(base, library("chain", 8)).orElseThrow().placement().shards() > 1);
+  }
+
+  @Test
+  void aGoalThatTheStoredPlanMissesTooIsOnlyAWarning() throws Exception {
+    String manifest = library("chain", 4).replace("maxPods: 4", "maxPods: 4, throughput: 5000");
+    String dearer = manifest + "  plan: {costFactors: {router: 1000}}\n";
+    Plan stored = resume(StoredData.NONE, manifest).orElseThrow().plan();
+
+    Plan next = resume(stored, dearer).orElseThrow();
+
+    assertTrue(errors().contains("the stored plan misses this goal too"), errors());
+    assertEquals(next.hash(), resume(next, dearer).orElseThrow().hash());
+    assertEquals(Optional.empty(), resume(stored, dearer.replace("5000", "6000")));
   }
 
   @Test

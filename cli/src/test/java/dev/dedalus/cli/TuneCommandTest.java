@@ -47,6 +47,7 @@ class TuneCommandTest {
       kind: DedalusProtocol
       metadata: {name: versions}
       spec:
+        workload: {transport: Binary}
         goals: {maxPods: 12}
         program:
           inline: |

@@ -171,13 +171,21 @@ public record ProtocolSpec(
                   + " may partition by client, which is faster for clients that pipeline. Omit it for"
                   + " single HTTP calls, which share one session for each router.")
           @Nullable Integer clients,
+      @Min(1)
+          @Max(1_000_000)
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @JsonPropertyDescription(
+              "The number of requests that all clients together have in flight at peak load."
+                  + " The planner then chooses only a plan that is faster at this load. If omitted,"
+                  + " it assumes enough requests to saturate the plan.")
+          @Nullable Integer concurrency,
       @JsonInclude(JsonInclude.Include.NON_NULL)
           @JsonPropertyDescription(
               "How most clients send requests: `Http` for one call each, `Batches` as the clients"
                   + " for Go and Python do, or `Binary` as the Java client does. The planner divides"
                   + " the pods between routers and nodes accordingly, and `dedalus bench` sends such"
                   + " load. Routers accept all three in any case. If omitted, the planner assumes"
-                  + " `Binary`, which costs least.")
+                  + " `Http`, which costs most, or `Binary` if `clients` is set.")
           @Nullable WorkloadTransport transport,
       @JsonInclude(JsonInclude.Include.NON_EMPTY)
           @JsonPropertyDescription(

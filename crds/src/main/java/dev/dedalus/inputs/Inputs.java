@@ -2,6 +2,7 @@ package dev.dedalus.inputs;
 
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.function.ArithmeticMode;
+import dev.dedalus.plan.ClientCalls;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.plan.Workload;
@@ -45,6 +46,11 @@ public record Inputs(
   /** The same with the arithmetic of plans before 0.7.0. */
   public Inputs wrapping() {
     return withProgram(program.with(ArithmeticMode.WRAPPING));
+  }
+
+  /** The same for clients with the binary protocol. */
+  Inputs binary() {
+    return new Inputs(name, program, workload.with(ClientCalls.BINARY), goals, profile);
   }
 
   /** Returns these inputs with a program that has the same requests. */

@@ -139,16 +139,15 @@ public final class ManifestInputs {
       Function<Supplier<CheckResult>, CheckResult> cache) {
     SourceText source = new SourceText(manifest.file(), manifest.text());
     ManifestInputs reader = new ManifestInputs(source, manifest, configMap, revision, cache);
-    Optional<Inputs> inputs =
-        reader
-            .inputs()
-            .map(read -> revision.equals(LibraryRevision.FIRST) ? read.wrapping() : read);
-    return new ReadResult(
-        source,
-        Optional.of(manifest),
-        reader.findings,
-        inputs,
-        configMap.map(ProgramText::files).orElseGet(() -> new LibraryFiles(revision)));
+    Optional<Inputs> inputs = reader.inputs();
+    ReadResult result =
+        new ReadResult(
+            source,
+            Optional.of(manifest),
+            reader.findings,
+            inputs,
+            configMap.map(ProgramText::files).orElseGet(() -> new LibraryFiles(revision)));
+    return revision.equals(LibraryRevision.FIRST) ? result.asInRelease2() : result;
   }
 
   private Optional<Inputs> inputs() {

@@ -43,6 +43,18 @@ public final class ManifestProfile {
                 program.components().stream().map(Component::name), Stream.of(CostFactors.ROUTER))
             .toList();
     List<ManifestProblem> problems = new ArrayList<>();
+    if (check(manifest).isEmpty()) {
+      of(manifest.protocol().spec().plan().profile())
+          .components()
+          .mismatch(program)
+          .ifPresent(mismatch ->
+              problems.add(
+                  manifest.problem(
+                      ManifestCode.NOT_ALLOWED,
+                      PATH,
+                      PATH + " " + mismatch,
+                      "remove it, and run dedalus calibrate with this manifest")));
+    }
     manifest
         .protocol()
         .spec()

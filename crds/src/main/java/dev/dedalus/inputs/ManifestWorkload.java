@@ -18,6 +18,7 @@ import dev.dedalus.syntax.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** The names that a manifest has of things in its program, and its workload. */
 public final class ManifestWorkload {
@@ -80,7 +81,6 @@ public final class ManifestWorkload {
   /** What clients send; equal shares of all requests where the manifest says nothing. */
   static Workload of(Manifest manifest, CheckedProgram program) {
     List<RequestShare> shares = manifest.protocol().spec().workload().requests();
-    Integer clients = manifest.protocol().spec().workload().clients();
     Workload workload =
         new Workload(
             shares.isEmpty()
@@ -90,20 +90,35 @@ public final class ManifestWorkload {
                         new Workload.RequestLoad(
                             one.name(), one.share(), one.payloadBytes(), isKeyed(one)))
                     .toList(),
-            clients == null ? OptionalInt.empty() : OptionalInt.of(clients),
+            stated(manifest.protocol().spec().workload().clients()),
+            stated(manifest.protocol().spec().workload().concurrency()),
             calls(manifest.protocol().spec()),
             WorkloadData.NONE);
     return ManifestData.addTo(workload, manifest.protocol().spec().workload(), program);
+  }
+
+  private static OptionalInt stated(@Nullable Integer count) {
+    return count == null ? OptionalInt.empty() : OptionalInt.of(count);
   }
 
   private static boolean isKeyed(RequestShare share) {
     return Boolean.TRUE.equals(share.keyed());
   }
 
+  /** Whether nothing in a spec says how clients send requests. */
+  public static boolean hasDefaultTransport(ProtocolSpec spec) {
+    return spec.workload().transport() == null
+        && spec.workload().clients() == null
+        && spec.workload().requests().stream().noneMatch(ManifestWorkload::isKeyed);
+  }
+
   /** Returns how clients reach the routers. Only a transport over HTTP makes the access count. */
   public static ClientCalls calls(ProtocolSpec spec) {
     return switch (spec.workload().transport()) {
-      case null -> ClientCalls.BINARY;
+      case null ->
+          spec.workload().clients() == null
+              ? calls(spec, ClientTransport.HTTP)
+              : ClientCalls.BINARY;
       case Binary -> ClientCalls.BINARY;
       case Batches -> calls(spec, ClientTransport.BATCHES);
       case Http -> calls(spec, ClientTransport.HTTP);

@@ -5,10 +5,13 @@ import dev.dedalus.crds.manifest.ManifestCode;
 import dev.dedalus.crds.manifest.Place;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
+import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanFormatException;
 import dev.dedalus.plan.PlanResult;
+import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.plan.StepsJson;
+import dev.dedalus.plan.Workload;
 import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.planner.search.Planner;
 import dev.dedalus.rewrite.Refusal;
@@ -18,6 +21,7 @@ import dev.dedalus.syntax.SourceText;
 import dev.dedalus.syntax.Span;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Supplier;
 
 /**
@@ -31,8 +35,16 @@ public record PlanningOutcome(
     Optional<Plan> plan,
     List<Finding> findings,
     Optional<PlanResult.Unreachable> missedThroughput) {
+  /** The share of the running plan's throughput that its successor needs. */
+  private static final double SUCCESSOR_SHARE_MIN = 0.9;
+
   public PlanningOutcome {
     findings = List.copyOf(findings);
+  }
+
+  /** Creates the outcome with a plan. */
+  public PlanningOutcome(Plan plan) {
+    this(Optional.of(plan), List.of());
   }
 
   private PlanningOutcome(Optional<Plan> plan, List<Finding> findings) {
@@ -56,7 +68,7 @@ public record PlanningOutcome(
             .filter(plan -> plan.predicted().isEstimated())
             .map(plan -> Planner.base(plan, inputs.profile()))
             .orElseGet(() -> Plan.unestimated(inputs.program(), inputs.workload(), inputs.goals()));
-    return new PlanningOutcome(Optional.of(base), List.of());
+    return new PlanningOutcome(base);
   }
 
   /** Searches for a plan that meets the goals. */
@@ -119,6 +131,49 @@ public record PlanningOutcome(
         });
   }
 
+  /**
+   * Plans the successor of a running plan for goals that are out of reach. A release can change the
+   * predictions, and that must not block a correction of the program. The successor adds no shards,
+   * and has no more pods than the budget or, without one, than it needs to replace the running
+   * plan.
+   *
+   * @return empty if it would be slower than the running plan is by the current predictions
+   * @throws dev.dedalus.planner.search.PlanningStoppedException if the search was cancelled
+   */
+  public static Optional<Plan> successor(
+      ReadResult reading, Inputs inputs, Plan running, CancellationToken cancellation) {
+    Goals goals = inputs.goals();
+    if (goals.throughputPerSecond().isEmpty() || !running.predicted().isEstimated()) {
+      return Optional.empty();
+    }
+    int fewest = Plan.unestimated(inputs.program(), inputs.workload(), goals).predicted().pods();
+    int pods = goals.maxPods().orElse(Math.max(fewest, running.predicted().pods()));
+    int shards = Math.min(goals.shards().max(), running.placement().shards());
+    Goals budget =
+        goals
+            .within(OptionalDouble.empty(), pods)
+            .withShards(new ShardBounds(goals.shards().min(), shards));
+    PlanningOutcome best =
+        search(
+            reading,
+            new Inputs(
+                inputs.name(), inputs.program(), inputs.workload(), budget, inputs.profile()),
+            cancellation);
+    try {
+      Workload before = running.workload().with(inputs.workload().calls());
+      double perSecond =
+          Planner.reestimate(running, before, goals, inputs.profile())
+              .predicted()
+              .throughputPerSecond();
+      return best.plan()
+          .filter(plan -> best.findings().isEmpty() && plan.predicted().isEstimated())
+          .filter(plan -> plan.predicted().throughputPerSecond() >= SUCCESSOR_SHARE_MIN * perSecond)
+          .map(plan -> Planner.reestimate(plan, inputs.workload(), goals, inputs.profile()));
+    } catch (StepException | FunctionException _) {
+      return Optional.empty();
+    }
+  }
+
   /** The plan that a list of steps makes, each checked as usual. */
   public static PlanningOutcome follow(ReadResult reading, Inputs inputs, SourceText text) {
     List<Step> read;
@@ -154,8 +209,7 @@ public record PlanningOutcome(
       return new PlanningOutcome(Optional.empty(), List.of(failing(reading, e)));
     }
     return switch (result) {
-      case PlanResult.Planned planned ->
-          new PlanningOutcome(Optional.of(planned.plan()), List.of());
+      case PlanResult.Planned planned -> new PlanningOutcome(planned.plan());
       case PlanResult.Unreachable goal ->
           new PlanningOutcome(
               Optional.of(goal.best()),

@@ -54,6 +54,23 @@ public record ReadResult(
     return new ReadResult(source, manifest, findings, runnable.map(Inputs::wrapping), files);
   }
 
+  /** Returns the result for a stored plan for binary clients, which replace the default ones. */
+  public ReadResult binaryByDefault() {
+    return manifest.stream()
+            .allMatch(one -> ManifestWorkload.hasDefaultTransport(one.protocol().spec()))
+        ? new ReadResult(source, manifest, findings, runnable.map(Inputs::binary), files)
+        : this;
+  }
+
+  /**
+   * Returns the result that gives the plans of release 2, by which the operator finds that
+   * release's volumes.
+   */
+  ReadResult asInRelease2() {
+    Optional<Inputs> priced = runnable.map(inputs -> inputs.on(inputs.profile().dividingFsyncs()));
+    return new ReadResult(source, manifest, findings, priced, files).wrapping().binaryByDefault();
+  }
+
   /** Returns the same result with other findings. */
   ReadResult withFindings(List<Finding> others) {
     return new ReadResult(source, manifest, others, runnable, files);

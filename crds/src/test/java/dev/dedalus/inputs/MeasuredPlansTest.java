@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Pins the plans whose speed-ups the README quotes. A figure holds only for the plan that was
  * measured. The comparison with etcd runs the unoptimized program, so it depends on no search. In
- * tier 1, {@code ShardAllocatorTest} pins the plans of {@code kv} without a full search.
+ * tier 1, {@code ShardChoiceTest} pins the plans of {@code kv} without a full search.
  */
 class MeasuredPlansTest {
   @Test

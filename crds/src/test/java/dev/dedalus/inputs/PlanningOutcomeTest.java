@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanningOutcomeTest {
   /** Five nodes, of which one of each component may fail. */
-  private static final String QUORUM = "program: {library: quorum-write}, ";
+  private static final String QUORUM =
+      "program: {library: quorum-write}, workload: {transport: Binary}, ";
 
   private static final String CHAIN = "program: {library: chain}";
   private static final String UNSHARDED = "program: {library: benchmark/hash-set}";

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.cost.ComponentCosts;
+import dev.dedalus.cost.CostFactors;
+import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.cost.ProfileJson;
 import dev.dedalus.plan.ClientCalls;
 import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Plan;
@@ -16,12 +20,14 @@ import dev.dedalus.syntax.DiagnosticText;
 import dev.dedalus.syntax.SourceText;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** The planner divides pods between routers and nodes for the clients that the workload names. */
 class TransportPlansTest {
   private static final String VOTING =
       "program: {library: benchmark/voting}, durability: {mode: Ephemeral}, goals: {maxPods: 8}";
+  private static final String BINARY = VOTING + ", workload: {transport: Binary}";
   private static final String STORE =
       """
       program: {library: store}, workload: {transport: %s,
@@ -30,13 +36,58 @@ class TransportPlansTest {
 
   @Test
   void singleCallsGetRoutersInsteadOfRewrites() {
-    Plan binary = plan(VOTING);
+    Plan binary = plan(BINARY);
     Plan http = plan(VOTING + ", workload: {transport: Http}");
 
     assertEquals(2, binary.routers());
     assertEquals(4, http.routers());
     assertEquals(List.of(), http.steps());
     assertEquals(Prediction.ROUTER, http.predicted().busiest());
+  }
+
+  @Test
+  void theDefaultIsSingleCallsUnlessTheSessionsAreStated() {
+    assertEquals(ClientCalls.DEFAULT, calls(VOTING));
+    assertEquals(ClientCalls.BINARY, calls(VOTING + ", workload: {clients: 8}"));
+  }
+
+  private static ClientCalls calls(String spec) {
+    return read(spec).inputs().orElseThrow().workload().calls();
+  }
+
+  @Test
+  void fewRequestsInFlightGetNoRewrites() throws Exception {
+    Plan few = plan(BINARY.replace("Binary", "Binary, concurrency: 16"));
+    String explained = ExplanationText.summary(ExplainedPlan.of(few)).replaceAll("\\s+", " ");
+    assertEquals(List.of(), few.steps());
+    assertEquals(OptionalInt.of(16), PlanJson.read(PlanJson.write(few)).workload().concurrency());
+    assertTrue(explained.contains("for 16 requests in flight. They are too few"), explained);
+    assertTrue(explained.contains("too little with the 16 requests in flight"), explained);
+    assertEquals(
+        plan(BINARY).hash(), plan(BINARY.replace("Binary", "Binary, concurrency: 4000")).hash());
+  }
+
+  @Test
+  void aGoalBeyondTheRequestsInFlightNamesThem() {
+    for (String spec :
+        List.of(
+            STORE.formatted("Binary, concurrency: 16", "throughput: 50000"),
+            BINARY
+                .replace("Binary", "Binary, concurrency: 16")
+                .replace("maxPods: 8", "throughput: 50000"))) {
+      String problems = DiagnosticText.print(search(spec).findings());
+      assertTrue(problems.contains("only 16 are in flight"), problems);
+      assertTrue(problems.contains("raise workload.concurrency"), problems);
+    }
+  }
+
+  @Test
+  void theProfileOfAnotherProgramIsAnError() {
+    MachineProfile profile =
+        MachineProfile.SHIPPED.withComponents(
+            new ComponentCosts("store", CostFactors.NONE, CostFactors.NONE));
+    String problems = problems(VOTING + ", plan: {profile: " + ProfileJson.tree(profile) + "}");
+    assertTrue(problems.contains("calibrated for the program store, and not for voting"), problems);
   }
 
   @Test
@@ -98,7 +149,8 @@ class TransportPlansTest {
     String stated =
         PlanJson.write(plan(VOTING + ", workload: {transport: Binary}, access: {tls: {}}"));
 
-    assertEquals(PlanJson.write(plan(VOTING)), stated);
+    assertEquals(PlanJson.write(plan(BINARY)), stated);
+    assertFalse(stated.contains("transport"), stated);
   }
 
   @Test
@@ -115,7 +167,9 @@ class TransportPlansTest {
 
   @Test
   void contradictionsAreErrors() {
-    String keys = problems(VOTING + ", workload: {requests: [{name: command, keyed: true}]}");
+    String keys =
+        problems(
+            VOTING + ", workload: {transport: Binary, requests: [{name: command, keyed: true}]}");
     String clients = problems(VOTING + ", workload: {transport: Http, clients: 8}");
 
     assertTrue(keys.contains("the binary protocol has no idempotency keys"), keys);
@@ -126,7 +180,7 @@ class TransportPlansTest {
   void theExplanationNamesLimitsThatThePredictionLacks() {
     String keyed = STORE.formatted("Http", "maxPods: 5").replace("0.1}", "0.1, keyed: true}");
 
-    String binary = ExplanationText.summary(ExplainedPlan.of(plan(VOTING)));
+    String binary = ExplanationText.summary(ExplainedPlan.of(plan(BINARY)));
     String http = ExplanationText.of(ExplainedPlan.of(plan(keyed)));
 
     assertTrue(binary.contains("HTTP:       With one HTTP call"), binary);
@@ -143,7 +197,7 @@ class TransportPlansTest {
 
   @Test
   void aCostFactorMultipliesOnlyItsComponent() {
-    String base = VOTING.replace("maxPods: 8", "maxPods: 5");
+    String base = BINARY.replace("maxPods: 8", "maxPods: 5");
     Map<String, Double> plain = plan(base).predicted().loadMicrosPerRequest();
     Map<String, Double> corrected =
         plan(base + ", plan: {costFactors: {participant: 20, router: 0.5}}")
@@ -163,7 +217,7 @@ class TransportPlansTest {
   void aCostFactorGivesItsComponentThePods() {
     assertEquals(
         2,
-        plan(VOTING + ", plan: {costFactors: {participant: 20}}")
+        plan(BINARY + ", plan: {costFactors: {participant: 20}}")
             .placement()
             .part("participant")
             .partitions());

@@ -160,7 +160,7 @@ class GrantsE2E {
         spec:
           program: {%s}
           parameters: %s
-          workload: {requests: [{name: %s, share: 1.0}]}
+          workload: {transport: Binary, requests: [{name: %s, share: 1.0}]}
           goals: %s
           plan: {approval: %s, switch: Recreate}
           durability: {mode: Ephemeral}

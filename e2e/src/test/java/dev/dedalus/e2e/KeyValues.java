@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.dedalus.testcluster.TestCluster;
 import java.io.IOException;
@@ -49,7 +50,7 @@ record KeyValues(TestCluster cluster, String namespace, String put, String get, 
   /**
    * Makes a protocol, or changes it. Unless the spec says otherwise, it serves anonymous clients
    * from everywhere, because the tests' load comes from the hosts, with a new connection for each
-   * request.
+   * request. Its goals are planned for binary clients, so that a few pods get rewrites.
    */
   void apply(String name, String spec) throws IOException {
     Path manifest = Files.createTempFile(name, ".yaml");
@@ -78,6 +79,9 @@ record KeyValues(TestCluster cluster, String namespace, String put, String get, 
     access.putIfAbsent("from", yaml.readTree(EVERY_SOURCE));
     if (!access.has("rules")) {
       access.putIfAbsent("anonymous", BooleanNode.TRUE);
+    }
+    if (tree.path("spec").has("goals")) {
+      tree.withObject("/spec/workload").putIfAbsent("transport", TextNode.valueOf("Binary"));
     }
     return tree.toString();
   }

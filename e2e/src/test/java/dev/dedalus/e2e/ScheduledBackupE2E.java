@@ -354,6 +354,7 @@ class ScheduledBackupE2E {
     metadata: {name: %s}
     spec:
       program: {library: kv}
+      workload: {transport: Binary}
       goals: {maxPods: %d}
       access: {from: [{podSelector: {matchLabels: {app: client}}}]}
       %s

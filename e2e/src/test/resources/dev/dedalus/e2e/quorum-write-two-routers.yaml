@@ -7,6 +7,7 @@ spec:
   program: {library: quorum-write}
   parameters: {f: 1}
   workload:
+    transport: Binary
     requests:
       - {name: put, share: 0.5, payloadBytes: 16}
       - {name: get, share: 0.5, payloadBytes: 16}

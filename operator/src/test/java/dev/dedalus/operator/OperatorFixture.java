@@ -362,7 +362,10 @@ final class OperatorFixture implements AutoCloseable {
     client.resource(text(name, spec)).create();
   }
 
+  /** A spec with goals and no workload has binary clients, for which a few pods get rewrites. */
   private String text(String name, String spec) {
+    boolean needsClients = spec.contains("goals:") && !spec.contains("workload:");
+    String whole = needsClients ? "workload: {transport: Binary}\n" + spec : spec;
     return """
     apiVersion: dedalus.dev/v1alpha1
     kind: DedalusProtocol
@@ -370,7 +373,7 @@ final class OperatorFixture implements AutoCloseable {
     spec:
     %s
     """
-        .formatted(name, namespace, spec.indent(2));
+        .formatted(name, namespace, whole.indent(2));
   }
 
   ProtocolResource protocol(String name) {

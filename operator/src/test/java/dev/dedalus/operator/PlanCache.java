@@ -3,6 +3,7 @@ package dev.dedalus.operator;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.plan.PlanOutcome;
 import dev.dedalus.operator.plan.PlanSearch;
+import dev.dedalus.operator.plan.PlannerProtocol;
 import dev.dedalus.operator.plan.ProtocolPlanner;
 import dev.dedalus.operator.validate.CheckOutcome;
 import dev.dedalus.operator.validate.CheckRequest;
@@ -23,7 +24,12 @@ public final class PlanCache {
   private static final Map<Key, PlanOutcome> OUTCOMES = new ConcurrentHashMap<>();
 
   /** The goals are included because a search may use other goals than those in the hashed spec. */
-  private record Key(String inputsHash, Goals goals, String nodeImage, OptionalInt routers) {}
+  private record Key(
+      String inputsHash,
+      Goals goals,
+      String nodeImage,
+      OptionalInt routers,
+      Optional<String> predecessor) {}
 
   private PlanCache() {}
 
@@ -56,14 +62,11 @@ public final class PlanCache {
       OptionalInt routers,
       CancellationToken cancellation) {
     return OUTCOMES.computeIfAbsent(
-        new Key(valid.inputsHash(), valid.goals(), nodeImage, routers),
+        new Key(valid.inputsHash(), valid.goals(), nodeImage, routers, valid.predecessor()),
         key ->
             ProtocolPlanner.plan(
                 CHECKER.read(valid.source()),
-                valid.goals(),
-                valid.target(),
-                nodeImage,
-                routers,
+                new PlannerProtocol.Search(valid, nodeImage, routers),
                 cancellation));
   }
 }

@@ -2,6 +2,7 @@ package dev.dedalus.operator;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.crds.manifest.ManifestReader;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
@@ -78,10 +79,20 @@ public final class Samples {
   /** A manifest as a newly created resource. */
   static ProtocolResource resource(String text) {
     ProtocolResource protocol = YAML.unmarshal(text, ProtocolResource.class);
+    protocol.setSpec(withClients(protocol.getSpec()));
     protocol.getMetadata().setNamespace("test");
     protocol.getMetadata().setUid(UID);
     protocol.getMetadata().setGeneration(1L);
     return protocol;
+  }
+
+  /** Gives a spec without a workload binary clients, for which a few pods get rewrites. */
+  public static JsonNode withClients(JsonNode spec) {
+    JsonNode copy = spec.deepCopy();
+    if (copy.isObject() && !copy.has("workload")) {
+      copy.withObject("/workload").put("transport", "Binary");
+    }
+    return copy;
   }
 
   /** Validates a manifest that must be valid, once per JVM. */

@@ -199,9 +199,9 @@ class MeterTest {
     NodeWork leader = loads.part("leader").busiest();
     double sum = 0;
     for (CostTerm term : CostTerm.all()) {
-      boolean none = List.of("tables", "ticks").contains(term.unit());
+      boolean none = List.of("batches", "tables", "ticks").contains(term.unit());
       assertEquals(none, term.amount(leader) == 0, term.unit());
-      sum += term.price(leader.in(0), MachineProfile.SHIPPED);
+      sum += term.price(leader, MachineProfile.SHIPPED);
     }
     assertEquals(loads.part("leader").instanceMicros(), sum, 1e-9);
     assertEquals(
@@ -227,7 +227,6 @@ class MeterTest {
     Measurement durable = Meter.measure(kept, traffic("begin", 16));
     assertTrue(instances(durable, "coordinator").getFirst().logged() > 1);
     assertEquals(0, instances(durable, "participant").getFirst().logged());
-    assertEquals(1, instances(durable, "coordinator").getFirst().forces());
   }
 
   private static List<NodeWork> instances(Measurement measured, String part) {

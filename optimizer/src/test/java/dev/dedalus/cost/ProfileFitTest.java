@@ -14,7 +14,7 @@ class ProfileFitTest {
     List<ProfileFit.Sample> samples = new ArrayList<>();
     for (int i = 0; i < 80; i++) {
       boolean isRouter = i % 4 == 0;
-      MachineProfile there = machine(i % 3 == 0 ? 10 : 300);
+      MachineProfile there = machine(300);
       NodeWork work =
           NodeWork.of(random.nextInt(1, 9), random.nextInt(1, 9), random.nextInt(50, 3_000));
       if (!isRouter) {
@@ -23,8 +23,10 @@ class ProfileFitTest {
                 random.nextInt(40), random.nextInt(20), random.nextInt(6), random.nextInt(3));
         work = work.gating(random.nextInt(2)).deriving(rows, random.nextInt(2), random.nextInt(3));
       }
+      double batch = i % 3 == 0 ? 10 : 300;
+      work = work.sharing(random.nextInt(2, 12) / batch, Math.min(1, work.logged()) / batch);
       double micros = CostTerm.micros(work, isRouter ? there.ofRouters() : there);
-      samples.add(new ProfileFit.Sample(work, isRouter, there.outstanding(), micros));
+      samples.add(new ProfileFit.Sample(work, isRouter, micros));
     }
 
     MachineProfile found = ProfileFit.of(samples, 300);
@@ -51,8 +53,8 @@ class ProfileFitTest {
 
   @Test
   void whatNobodyDidCostsNothing() {
-    NodeWork work = NodeWork.of(1, 1, 0).in(0);
-    MachineProfile found = ProfileFit.of(List.of(new ProfileFit.Sample(work, true, 300, 2)), 300);
+    NodeWork work = NodeWork.of(1, 1, 0);
+    MachineProfile found = ProfileFit.of(List.of(new ProfileFit.Sample(work, true, 2)), 300);
     assertEquals(new MachineProfile(0, 0, 0, 0, 0, 0, 1, 300, 1), found);
   }
 }

@@ -57,6 +57,20 @@ class ProfileJsonTest {
   }
 
   @Test
+  void readsAndWritesTheCostsOfAProgram() throws IOException {
+    String text = file("profile-format-1-program.json");
+    MachineProfile profile = ProfileJson.read(text);
+    assertEquals(1.3, profile.fixedFactor("server"));
+    assertEquals(2.1, profile.marginalFactor("server"));
+    assertEquals(text, ProfileJson.write(profile));
+    assertRefused(
+        "\"fixed\" must be a number from 0 to 10000", text.replace("\"fixed\" : 0.8,", ""));
+    assertRefused(
+        "\"program\" must be a name, and \"components\" an object with its costs",
+        text.replace("\"program\" : \"store\",", ""));
+  }
+
+  @Test
   void saysWhatIsWrong() {
     assertRefused("it is not valid JSON", "{");
     assertRefused("expected a machine profile of format 1", "{\"format\": 2, \"micros\": {}}");

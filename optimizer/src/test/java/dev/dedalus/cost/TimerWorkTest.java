@@ -40,6 +40,16 @@ class TimerWorkTest {
   }
 
   @Test
+  void theProfileSeparatesRequestsFromSeconds() {
+    Measurement measured = measure(AT_ONCE, "250ms", 3);
+    assertEquals(12, measured.messagesPerSecond("server", "beat"), 1e-9);
+    assertEquals(12, measured.derivedPerSecond("sink", "r1"), 1e-9);
+    assertEquals(0, measured.messages("server", "beat"));
+    assertEquals(0, measured.messagesPerSecond("server", "got"));
+    assertEquals(1, measured.messages("server", "got"));
+  }
+
+  @Test
   void timersLeaveATenthOfTheCore() {
     assertEquals(10 * micros(AT_ONCE, "10s", 1), micros(AT_ONCE, "1ms", 5000), 1e-9);
   }

@@ -192,9 +192,7 @@ public final class AnalysisReport {
     CostedPlacement shown = explained.shown();
     int routers = analysis.parts().getFirst().pods();
     return ExplanationPage.ofMeasurement(
-        explained,
-        new CostedPlacement(shown.placement(), routers, shown.loads(), measured, shown.shares()),
-        text());
+        explained, new CostedPlacement(routers, shown.costs(), measured), text());
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path

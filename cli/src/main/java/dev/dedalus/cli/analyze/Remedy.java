@@ -38,7 +38,13 @@ record Remedy(ObjectNode patch, PlanResult result) {
     Workload workload = running.workload();
     if (differ(workload, observed)) {
       ClientCalls calls = deployment.plannedAccess().over(observed.calls().transport());
-      workload = new Workload(observed.requests(), observed.clients(), calls, workload.data());
+      workload =
+          new Workload(
+              observed.requests(),
+              observed.clients(),
+              workload.concurrency(),
+              calls,
+              workload.data());
       spec.set("workload", json(observed));
     }
     if (!measured.equals(deployment.profile().factors())) {

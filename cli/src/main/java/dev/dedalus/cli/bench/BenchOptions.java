@@ -4,6 +4,7 @@ import dev.dedalus.plan.Workload;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * How a run drives a protocol.
@@ -87,82 +88,69 @@ public record BenchOptions(
 
   /** The same for another time. */
   public BenchOptions lasting(Duration warmupTime, Duration measuredTime) {
-    return with(ratePerSecond, warmupTime, settling, measuredTime, OptionalLong.empty(), check);
+    return with(copy -> {
+      copy.warmup = warmupTime;
+      copy.measured = measuredTime;
+      copy.requests = OptionalLong.empty();
+    });
   }
 
   /** The same with a warm-up that lasts so much longer where processes still compile. */
   public BenchOptions settling(Duration longest) {
-    return with(ratePerSecond, warmup, longest, measured, requests, check);
+    return with(copy -> copy.settling = longest);
   }
 
   /** Like {@link #settling(Duration)}, but the warm-up also ends once the throughput is level. */
   public BenchOptions leveling(Duration longest) {
-    return new BenchOptions(
-        protocol,
-        plan,
-        outstanding,
-        ratePerSecond,
-        connections,
-        warmup,
-        longest,
-        true,
-        measured,
-        requests,
-        check,
-        seed);
+    return settling(longest).with(copy -> copy.endsWhenLevel = true);
   }
 
   /** The same with other requests. */
   public BenchOptions withSeed(long other) {
-    return new BenchOptions(
-        protocol,
-        plan,
-        outstanding,
-        ratePerSecond,
-        connections,
-        warmup,
-        settling,
-        endsWhenLevel,
-        measured,
-        requests,
-        check,
-        other);
+    return with(copy -> copy.seed = other);
   }
 
   /** The same for a number of requests. */
   public BenchOptions sending(long count) {
-    return with(ratePerSecond, warmup, settling, measured, OptionalLong.of(count), check);
+    return with(copy -> copy.requests = OptionalLong.of(count));
   }
 
   /** The same with requests that come whether or not others have been answered. */
   public BenchOptions offering(int requestsPerSecond) {
-    return with(OptionalInt.of(requestsPerSecond), warmup, settling, measured, requests, check);
+    return with(copy -> copy.ratePerSecond = OptionalInt.of(requestsPerSecond));
   }
 
   /** The same with another check of replies. */
   public BenchOptions checking(ReplyCheck other) {
-    return with(ratePerSecond, warmup, settling, measured, requests, other);
+    return with(copy -> copy.check = other);
   }
 
-  private BenchOptions with(
-      OptionalInt newRate,
-      Duration newWarmup,
-      Duration newSettling,
-      Duration newMeasured,
-      OptionalLong newRequests,
-      ReplyCheck newCheck) {
+  private BenchOptions with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new BenchOptions(
         protocol,
         plan,
         outstanding,
-        newRate,
+        copy.ratePerSecond,
         connections,
-        newWarmup,
-        newSettling,
-        endsWhenLevel,
-        newMeasured,
-        newRequests,
-        newCheck,
-        seed);
+        copy.warmup,
+        copy.settling,
+        copy.endsWhenLevel,
+        copy.measured,
+        copy.requests,
+        copy.check,
+        copy.seed);
+  }
+
+  private final class Copy {
+    private OptionalInt ratePerSecond = ratePerSecond();
+    private Duration warmup = warmup();
+    private Duration settling = settling();
+    private boolean endsWhenLevel = endsWhenLevel();
+    private Duration measured = measured();
+    private OptionalLong requests = requests();
+    private ReplyCheck check = check();
+    private long seed = seed();
   }
 }

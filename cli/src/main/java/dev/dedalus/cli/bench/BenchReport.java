@@ -5,6 +5,7 @@ import dev.dedalus.plan.FieldValues;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * What a run of the bench measured.
@@ -169,13 +170,19 @@ public record BenchReport(
       ProcessWork work) {}
 
   /**
-   * Returns whether every request got its right reply and no unexplained duplicate. With several
-   * shards, any duplicate is allowed: leaders move to their preferred instances even in a run
-   * without failures, and a new leader may execute the requests in flight again as duplicates.
+   * Returns whether every request that reached a node got a right reply. A client uses the first
+   * reply, so a program may send more.
    */
   public boolean isSound() {
-    boolean isSharded = sharding.filter(run -> run.shards() > 1).isPresent();
-    return isSharded ? requests.lost() == 0 && requests.wrong() == 0 : requests.isSound();
+    return requests.lost() == 0 && requests.wrong() == 0;
+  }
+
+  /** Returns the work of a part's busiest node, or of the busiest router, for each request. */
+  public OptionalDouble busiestMicros(String part) {
+    return nodes.stream()
+        .filter(node -> node.component().equals(part))
+        .mapToDouble(node -> node.work().cpuMicros())
+        .max();
   }
 
   /** The node that spent most CPU per request; empty if there are no nodes. */

@@ -7,13 +7,9 @@ import dev.dedalus.cli.bench.InProcessCluster;
 import dev.dedalus.cli.bench.ReplyCheck;
 import dev.dedalus.cli.bench.RequestMix;
 import dev.dedalus.cost.MachineProfile;
-import dev.dedalus.cost.Measurement;
-import dev.dedalus.cost.Meter;
-import dev.dedalus.cost.NodeWork;
 import dev.dedalus.cost.ProfileFit;
-import dev.dedalus.cost.Traffic;
-import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.Prediction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +50,6 @@ public final class Calibration {
 
   private void measure(Microbenchmark benchmark, Path folder) throws IOException {
     Plan plan = benchmark.plan();
-    Measurement work = Meter.measure(plan.placement(), Traffic.of(plan.workload()));
     try (InProcessCluster protocol = InProcessCluster.start(plan, folder)) {
       BenchOptions options =
           BenchOptions.of(benchmark.name(), "base", benchmark.outstanding())
@@ -62,29 +57,14 @@ public final class Calibration {
               .checking(ReplyCheck.SAME_FIELDS);
       RequestMix mix = RequestMix.of(plan.placement().program(), plan.workload(), 1);
       BenchReport report = Bench.run(protocol.target(), options, mix, (phase, replied) -> {});
-      report.nodes().forEach(node -> add(benchmark, plan, work, node));
+      benchmark
+          .work(plan)
+          .forEach((part, work) ->
+              report.busiestMicros(part).stream()
+                  .filter(micros -> micros > 0)
+                  .forEach(micros ->
+                      samples.add(
+                          new ProfileFit.Sample(work, part.equals(Prediction.ROUTER), micros))));
     }
-  }
-
-  /** Batches are those that were read and written: few requests do not always share one. */
-  private void add(Microbenchmark benchmark, Plan plan, Measurement work, BenchReport.Node node) {
-    double micros = node.work().cpuMicros();
-    boolean isRouter = node.component().equals("router");
-    if (micros <= 0) {
-      return;
-    }
-    double batches = (node.readsPerRequest() + node.writesPerRequest()) * benchmark.outstanding();
-    NodeWork done = isRouter ? work.router() : work(plan, work, node.name());
-    samples.add(new ProfileFit.Sample(done.in(batches), isRouter, benchmark.outstanding(), micros));
-  }
-
-  private static NodeWork work(Plan plan, Measurement work, String name) {
-    PhysicalNode found =
-        plan.placement().nodes().stream()
-            .filter(node -> node.name().equals(name))
-            .findFirst()
-            .orElseThrow();
-    List<NodeWork> instances = work.instances().getOrDefault(found.part(), List.of());
-    return instances.get(found.instance());
   }
 }

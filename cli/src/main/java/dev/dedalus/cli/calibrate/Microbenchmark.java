@@ -1,11 +1,17 @@
 package dev.dedalus.cli.calibrate;
 
+import dev.dedalus.cost.NodeWork;
+import dev.dedalus.cost.PartLoad;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
+import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.Workload;
+import dev.dedalus.planner.search.CancellationToken;
+import dev.dedalus.planner.search.PlanCosts;
 import dev.dedalus.planner.search.Planner;
+import dev.dedalus.planner.search.PlanningProblem;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
@@ -13,6 +19,7 @@ import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -137,6 +144,25 @@ record Microbenchmark(
       return plan;
     }
     throw new IllegalStateException("the steps of a probe are refused: " + name);
+  }
+
+  /** Returns the predicted work of a router, and of each part's busiest node. */
+  Map<String, NodeWork> work(Plan plan) {
+    Workload workload = plan.workload().withConcurrency(outstanding);
+    PlanCosts costs =
+        PlanCosts.measure(
+            plan.placement(),
+            1,
+            new PlanningProblem(plan.program(), workload, Goals.NONE, CancellationToken.NONE));
+    Map<String, NodeWork> work = new TreeMap<>();
+    costs
+        .nodes()
+        .forEach((part, load) -> {
+          PartLoad own =
+              part.equals(Prediction.ROUTER) ? costs.loads().router() : costs.loads().part(part);
+          work.put(part, own.busiest().sharing(load.operations(), load.fsyncs()));
+        });
+    return work;
   }
 
   /** A component for each other kind of row, and one for ticks. */

@@ -90,6 +90,7 @@ public final class ObservedCosts {
     return new Workload(
         requests.isEmpty() ? plan.workload().requests() : requests,
         load.transport() == ClientTransport.HTTP ? OptionalInt.empty() : plan.workload().clients(),
+        plan.workload().concurrency(),
         access.over(isBinary ? ClientTransport.BINARY : load.transport()),
         plan.workload().data());
   }

@@ -7,6 +7,7 @@ import dev.dedalus.inputs.ManifestInputs;
 import dev.dedalus.inputs.ParameterValues;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.inputs.ShardingClaim;
+import dev.dedalus.plan.ClientCalls;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Workload;
@@ -82,7 +83,8 @@ public final class InputReader {
             new Inputs(
                 program.source().name(),
                 program.logged(),
-                TestedData.complete(program, Workload.equalShares(program)),
+                TestedData.complete(
+                    program, Workload.equalShares(program).with(ClientCalls.DEFAULT)),
                 ShardingClaim.isUnproved(program)
                     ? Goals.NONE.withShards(ShardingClaim.BOUNDS)
                     : Goals.NONE));

@@ -120,7 +120,7 @@ public final class LoadRun {
   /**
    * Sends the setup of a workload to a protocol that has just started.
    *
-   * @throws CommandException if no router takes a session
+   * @throws CommandException if no router takes a session, or a request gets no reply
    */
   public static void prepare(BenchTarget target, RequestMix mix, Terminal terminal)
       throws CommandException {
@@ -131,12 +131,29 @@ public final class LoadRun {
               .sending(setup.count())
               .checking(ReplyCheck.DECLARED);
       Bench.Load load = new Bench.Load(target, options, mix.ofSetup(step));
-      var _ =
+      BenchReport report =
           drive(
-              List.of(load),
-              (_, replied) ->
-                  terminal.progress(
-                      "setup: %d of %d %s".formatted(replied, setup.count(), setup.request())));
+                  List.of(load),
+                  (_, replied) ->
+                      terminal.progress(
+                          "setup: %d of %d %s".formatted(replied, setup.count(), setup.request())))
+              .getFirst();
+      BenchReport.Requests requests = report.requests();
+      if (requests.replied() < setup.count() && !Thread.currentThread().isInterrupted()) {
+        String cause =
+            requests.firstFailure().isEmpty() ? report.broken() : requests.firstFailure();
+        throw CommandException.failed(
+            ("only %d of the %d %s requests of the setup got a reply (%d refused, %d"
+                    + " lost, %d failed%s); lower their count in workload.setup")
+                .formatted(
+                    requests.replied(),
+                    setup.count(),
+                    setup.request(),
+                    requests.rejected(),
+                    requests.lost(),
+                    requests.failed(),
+                    cause.isEmpty() ? "" : ": " + cause));
+      }
     }
   }
 
@@ -154,8 +171,7 @@ public final class LoadRun {
               "%s: %d requests failed, the first with: %s"
                   .formatted(report.plan(), requests.failed(), requests.firstFailure()));
     }
-    // A client uses the first reply, so a program may send more.
-    if (requests.lost() == 0 && requests.wrong() == 0) {
+    if (report.isSound()) {
       return ExitStatus.DONE;
     }
     terminal

@@ -3,10 +3,16 @@ package dev.dedalus.cli.running;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.function.ArithmeticMode;
 import dev.dedalus.inputs.Inputs;
+import dev.dedalus.inputs.PlanningOutcome;
+import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.plan.ClientCalls;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.ProgramText;
 import dev.dedalus.plan.ShardBounds;
+import dev.dedalus.plan.Workload;
+import dev.dedalus.plan.WorkloadData;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.transfer.BackupFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -113,8 +119,27 @@ public record StoredData(
     // The plan of `--base` records a fixed number of routers, so dropping that option is a change.
     return stored.warning().isPresent()
         || (stored.goals().equals(inputs.goals().withShards(stored.goals().shards()))
-            && stored.workload().equals(inputs.workload())
+            && isSameWorkload(stored.workload(), inputs.workload())
             && stored.program().parameters().equals(inputs.program().parameters()));
+  }
+
+  /** Ignores the data that the program's tests supply, which earlier releases did not store. */
+  private static boolean isSameWorkload(Workload stored, Workload now) {
+    return stored.equals(now) || stored.equals(now.with(WorkloadData.NONE));
+  }
+
+  /** Whether the stored plan is for binary clients. */
+  public boolean hasBinaryClients() {
+    return plan.filter(stored -> stored.workload().calls().equals(ClientCalls.BINARY)).isPresent();
+  }
+
+  /**
+   * Returns the {@link PlanningOutcome#successor} of the stored plan, unless a goal has changed.
+   */
+  public Optional<Plan> successor(ReadResult reading, Inputs inputs) {
+    return plan.filter(_ -> hasTargets(inputs.goals()))
+        .flatMap(
+            stored -> PlanningOutcome.successor(reading, inputs, stored, CancellationToken.NONE));
   }
 
   /** Whether the stored plan was made for the same throughput and the same limits. */

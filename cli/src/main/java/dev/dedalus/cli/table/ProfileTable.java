@@ -1,6 +1,8 @@
 package dev.dedalus.cli.table;
 
+import dev.dedalus.cli.calibrate.ProgramCalibration;
 import dev.dedalus.cost.MachineProfile;
+import java.util.List;
 
 /** What things cost on a machine, beside what is shipped. */
 public final class ProfileTable {
@@ -30,9 +32,26 @@ public final class ProfileTable {
     return prices.table.text()
         + "\nwith "
         + profile.outstanding()
-        + " requests in flight; the busiest partition gets "
+        + " requests in a batch at saturation; the busiest partition gets "
         + Numbers.decimal(profile.skew(), 2)
         + " times its share\n";
+  }
+
+  /** The calibrated costs of a program, a line for each component. */
+  public static String of(List<ProgramCalibration.Fit> fits) {
+    TextTable costs =
+        new TextTable("CPU time in us", "#a batch", "#factor", "#a request", "#factor", "#error");
+    fits.forEach(fit ->
+        costs.row(
+            fit.name(),
+            Numbers.decimal(fit.fixedMicros(), 0),
+            Numbers.decimal(fit.fixedFactor(), 2),
+            Numbers.decimal(fit.marginalMicros(), 2),
+            Numbers.decimal(fit.marginalFactor(), 2),
+            Numbers.decimal(100 * fit.error(), 0) + " %"));
+    return costs.text()
+        + "\nA factor is relative to the prediction without calibration. The error is the largest\n"
+        + "difference between the fitted costs and a measurement.\n";
   }
 
   private void row(String what, double here, double other) {

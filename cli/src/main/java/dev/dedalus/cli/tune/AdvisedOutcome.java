@@ -23,11 +23,9 @@ public record AdvisedOutcome(PlanningOutcome planning, Optional<Tuning> advice) 
   }
 
   /**
-   * Searches for a plan. If the throughput is out of reach, it also searches for edits of the
-   * program, which can take 20 seconds.
+   * Searches for edits of the program if the throughput is out of reach, which can take 20 seconds.
    */
-  public static AdvisedOutcome search(ReadResult reading, Inputs inputs) {
-    PlanningOutcome planning = PlanningOutcome.search(reading, inputs);
+  public static AdvisedOutcome of(PlanningOutcome planning, ReadResult reading, Inputs inputs) {
     Optional<Tuning> advice =
         planning
             .missedThroughput()

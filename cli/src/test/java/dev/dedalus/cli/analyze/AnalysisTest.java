@@ -35,6 +35,7 @@ class AnalysisTest {
       """
       {"apiVersion": "dedalus.dev/v1alpha1", "kind": "DedalusProtocol", "metadata": {"name": "p"},
        "spec": {"program": {"library": "benchmark/voting"}, "durability": {"mode": "Ephemeral"},
+                "workload": {"transport": "Binary"},
                 "goals": {"throughput": 100000, "maxPods": 6}}}
       """;
   private static final Plan PLAN = plan(MANIFEST);
@@ -65,7 +66,7 @@ class AnalysisTest {
     assertEquals(
         ((PlanResult.Planned) analysis.remedy().result()).plan().predicted(), patched.predicted());
     // At 70 %, a router serves 11,667 requests of 60 µs, and fewer if it shares its batches.
-    assertEquals(9, patched.routers());
+    assertEquals(10, patched.routers());
     assertEquals(
         List.of(), patched.steps(), "a node with small steps says nothing about its capacity");
   }

@@ -4,13 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.cost.CostTerm;
 import dev.dedalus.cost.MachineProfile;
-import dev.dedalus.cost.Measurement;
-import dev.dedalus.cost.Meter;
-import dev.dedalus.cost.NodeWork;
 import dev.dedalus.cost.ProfileFit;
 import dev.dedalus.cost.ProfileJson;
-import dev.dedalus.cost.Traffic;
-import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.Prediction;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,23 +18,16 @@ class MicrobenchmarkTest {
     List<ProfileFit.Sample> samples = new ArrayList<>();
     MachineProfile real = MachineProfile.SHIPPED;
     for (Microbenchmark benchmark : Microbenchmark.all()) {
-      Plan plan = benchmark.plan();
-      Measurement measured = Meter.measure(plan.placement(), Traffic.of(plan.workload()));
-      samples.add(sample(benchmark, measured.router(), true, real.ofRouters()));
-      measured.instances().values().stream()
-          .flatMap(List::stream)
-          .forEach(work -> samples.add(sample(benchmark, work, false, real)));
+      benchmark
+          .work(benchmark.plan())
+          .forEach((part, work) -> {
+            boolean isRouter = part.equals(Prediction.ROUTER);
+            double micros = CostTerm.micros(work, isRouter ? real.ofRouters() : real);
+            samples.add(new ProfileFit.Sample(work, isRouter, micros));
+          });
     }
 
     assertEquals(
         ProfileJson.write(real), ProfileJson.write(ProfileFit.of(samples, real.outstanding())));
-  }
-
-  /** Fewer requests under way are more batches for each. */
-  private static ProfileFit.Sample sample(
-      Microbenchmark benchmark, NodeWork work, boolean isRouter, MachineProfile prices) {
-    NodeWork done = work.in(work.batches() * prices.outstanding() / benchmark.outstanding());
-    return new ProfileFit.Sample(
-        done, isRouter, prices.outstanding(), CostTerm.micros(done, prices));
   }
 }

@@ -28,7 +28,7 @@ class ObservedCostsTest {
       apiVersion: dedalus.dev/v1alpha1
       kind: DedalusProtocol
       metadata: {name: items}
-      spec: {program: {library: quorum-write}, goals: {maxPods: 14}}
+      spec: {program: {library: quorum-write}, workload: {transport: Binary}, goals: {maxPods: 14}}
       """;
 
   @Test

@@ -108,6 +108,7 @@ class ReplacementTest {
         kind: DedalusProtocol
         metadata: {name: shop}
         spec:
+          workload: {transport: Binary}
           goals: %s
           plan: {assumeIndependentKeys: true}
           program:

@@ -60,6 +60,7 @@ record Manifest(String name, Map<String, Object> program, int shards, boolean pr
         metadata: {name: %s}
         spec:
           program: %s
+          workload: {transport: Binary}
           goals: {maxPods: 16}
           access: {routers: {min: 1, max: 1}}
         """

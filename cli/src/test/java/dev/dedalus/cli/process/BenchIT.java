@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.cost.ProfileJson;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +59,53 @@ class BenchIT {
     JsonNode report = new ObjectMapper().readTree(command.out());
     assertEquals(0, report.path("warmupSeconds").asInt());
     assertTrue(report.path("requests").path("replied").asLong() > 0, report.toString());
+  }
+
+  @Test
+  void aSetupWithoutRepliesIsAnError(@TempDir Path sources) throws Exception {
+    Path manifest =
+        Files.writeString(
+            sources.resolve("mute.yaml"),
+            """
+            apiVersion: dedalus.dev/v1alpha1
+            kind: DedalusProtocol
+            metadata: {name: mute}
+            spec:
+              workload: {fields: {n: {values: 10}}, setup: [{name: put, count: 10}]}
+              program:
+                inline: |
+                  program mute;
+                  request put(id: int, n: int) -> done;
+                  reply done(id: int);
+                  component server { done@c(id) :~ put(c, id, n), n > 0. }
+            """);
+
+    CliProcess command = CliProcess.run(temporary, "bench", "--threads", manifest.toString());
+
+    assertEquals(3, command.status(), command.toString());
+    assertTrue(command.errors().contains("only 9 of the 10 put requests"), command.errors());
+  }
+
+  @Test
+  @Tag("slow-docs")
+  void aCalibratedProfileServesOnlyItsProgram(@TempDir Path sources) throws Exception {
+    String profile = sources.resolve("profile.json").toString();
+
+    CliProcess calibrated = CliProcess.run(temporary, "calibrate", "-o", profile, SMALL);
+    CliProcess own = CliProcess.run(temporary, "plan", "--profile", profile, SMALL);
+    CliProcess other =
+        CliProcess.run(temporary, "plan", "--profile", profile, "crds/samples/chain.yaml");
+
+    assertEquals(0, calibrated.status(), calibrated.toString());
+    assertEquals(
+        Set.of("leader", "participant", "router"),
+        ProfileJson.read(Files.readString(Path.of(profile)))
+            .components()
+            .fixed()
+            .byName()
+            .keySet());
+    assertEquals(0, own.status(), own.toString());
+    assertTrue(other.errors().contains("calibrated for the program voting"), other.toString());
   }
 
   @Test
@@ -125,7 +175,8 @@ class BenchIT {
         }
         """;
     Path program = Files.writeString(sources.resolve("gathering.ded"), answersSevenClients);
-    String options = "bench --base --threads --connections 7 --outstanding 7 --requests 7";
+    String options =
+        "bench --base --threads --transport Binary --connections 7 --outstanding 7 --requests 7";
 
     CliProcess command =
         CliProcess.run(temporary, (options + " --output json " + program).split(" ", -1));

@@ -166,6 +166,7 @@ class ClientFaultsIT {
         kind: DedalusProtocol
         metadata: {name: counters}
         spec:
+          workload: {transport: Binary}
           goals: {maxPods: %d}
           program:
             inline: |

@@ -237,7 +237,7 @@ class LostDiskIT {
         metadata: {name: shelf}
         spec:
           program: {inline: %s}
-          workload: {requests: [{name: put, share: 0.5}, {name: get, share: 0.5}]}
+          workload: {transport: Binary, requests: [{name: put, share: 0.5}, {name: get, share: 0.5}]}
           goals: {maxPods: 5}
         """
             .formatted(JsonNodeFactory.instance.textNode(program));

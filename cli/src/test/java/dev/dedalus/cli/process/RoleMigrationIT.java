@@ -81,6 +81,7 @@ class RoleMigrationIT {
         kind: DedalusProtocol
         metadata: {name: roles}
         spec:
+          workload: {transport: Binary}
           goals: {maxPods: %d}
           program:
             inline: |

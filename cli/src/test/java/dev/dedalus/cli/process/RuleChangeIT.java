@@ -36,6 +36,7 @@ class RuleChangeIT {
         metadata: {name: counter}
         spec:
           parameters: {%s}
+          workload: {transport: Binary}
           goals: {maxPods: 5}
           program:
             inline: |

@@ -129,6 +129,7 @@ class SeamlessMigrationIT {
         spec:
           program: {library: %s}
           parameters: {retention: %d}
+          workload: {transport: Binary}
           goals: {maxPods: %d}
         """
             .formatted(PROGRAM, retention, pods);

@@ -36,6 +36,7 @@ class TraceCausesIT {
       kind: DedalusProtocol
       metadata: {name: seats}
       spec:
+        workload: {transport: Binary}
         goals: {maxPods: 4}
         program:
           inline: |

@@ -54,6 +54,7 @@ class PlanDiffTableTest {
         null,
         null,
         null,
+        null,
         null);
   }
 

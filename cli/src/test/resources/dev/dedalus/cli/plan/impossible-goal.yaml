@@ -6,4 +6,5 @@ spec:
   goals:
     throughput: 100000000
     maxPods: 9
+  workload: {transport: Binary}
   durability: {mode: Ephemeral}

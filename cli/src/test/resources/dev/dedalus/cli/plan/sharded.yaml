@@ -3,4 +3,5 @@ kind: DedalusProtocol
 metadata: {name: chain}
 spec:
   program: {library: chain}
+  workload: {transport: Binary}
   goals: {maxPods: 10}

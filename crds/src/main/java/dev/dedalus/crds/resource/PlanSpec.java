@@ -180,7 +180,13 @@ public record PlanSpec(
               "The Secrets that the nodes mount for the program's parameters, each as `SECRET/KEY`."
                   + " The field is absent if there are none.")
           @JsonInclude(JsonInclude.Include.NON_NULL)
-          @Nullable List<String> secrets) {
+          @Nullable List<String> secrets,
+      @JsonPropertyDescription(
+              "The transport of the clients for which the plan was made. The field is absent for"
+                  + " `Binary`, which then also applies to the next plan if the spec states no transport.")
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Size(max = 16)
+          @Nullable String transport) {
     /** The value of {@link #podDefaults} in new plans. */
     public static final int POD_DEFAULTS_LATEST = 2;
 
@@ -261,7 +267,8 @@ public record PlanSpec(
             replication,
             podDefaults,
             targetCores,
-            secrets);
+            secrets,
+            transport);
       }
     }
   }

@@ -9,6 +9,7 @@ import dev.dedalus.operator.plan.PlanSearch;
 import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.plan.ShardBounds;
+import dev.dedalus.planner.search.GoalBounds;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -30,10 +31,23 @@ record PlanRemarks(
   String ofAccepted(PlanContent plan) {
     return Stream.of(
             IgnoredLabels.of(valid.spec(), protocol.getName()),
-            MissingEstimate.remark(plan).or(() -> unusedPods(plan)),
+            MissingEstimate.remark(plan).or(() -> missedGoal(plan)).or(() -> unusedPods(plan)),
             shardCap(plan))
         .flatMap(Optional::stream)
         .collect(Collectors.joining("; "));
+  }
+
+  /** Only the successor of a plan that missed the goal too can be that slow. */
+  private Optional<String> missedGoal(PlanContent plan) {
+    // The recorded prediction is rounded.
+    double promised = GoalBounds.UTILISATION * (plan.predicted().throughputPerSecond() + 1);
+    return Optional.ofNullable(valid.spec().goals().throughput())
+        .filter(goal -> promised < goal)
+        .map(_ ->
+            ("it is as fast as the previous plan, but is predicted to serve only %d requests/s of"
+                    + " spec.goals.throughput; kubectl dedalus explain %s -n %s names the limit")
+                .formatted(
+                    (long) promised, protocol.getName(), protocol.getNamespace().orElseThrow()));
   }
 
   private Optional<String> unusedPods(PlanContent plan) {

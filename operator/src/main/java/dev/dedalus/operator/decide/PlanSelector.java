@@ -115,10 +115,16 @@ public final class PlanSelector {
             .map(plan -> OptionalInt.of(plan.getSpec().plan().routers()))
             .orElse(OptionalInt.empty());
     Optional<PlanOutcome> outcome =
-        planner.ask(
-            ResourceID.fromResource(fetched.protocol()),
-            valid.inputsHash() + "/" + routers,
-            cancellation -> search.plan(valid, settings.nodeImage(), routers, cancellation));
+        ask(fetched, valid, routers, "")
+            .flatMap(first ->
+                predecessor(fetched, valid, first)
+                    .map(plan ->
+                        ask(
+                            fetched,
+                            valid.succeeding(store.packed(plan)),
+                            routers,
+                            "/" + name(plan)))
+                    .orElse(Optional.of(first)));
     if (outcome.isEmpty()) {
       return whilePlanning(fetched, valid, running);
     }
@@ -134,6 +140,26 @@ public final class PlanSelector {
               .or(() -> inPlace(fetched, valid, made.content(), running))
               .orElseGet(() -> choose(fetched, valid, store.record(fetched, valid, made), running));
     };
+  }
+
+  private Optional<PlanOutcome> ask(
+      Fetched fetched, Validated.Valid valid, OptionalInt routers, String question) {
+    return planner.ask(
+        ResourceID.fromResource(fetched.protocol()),
+        valid.inputsHash() + "/" + routers + question,
+        cancellation -> search.plan(valid, settings.nodeImage(), routers, cancellation));
+  }
+
+  /** Returns the running plan if an unreachable goal would block an upgrade or a new program. */
+  private static Optional<PlanResource> predecessor(
+      Fetched fetched, Validated.Valid valid, PlanOutcome outcome) {
+    boolean isUnreachable =
+        outcome instanceof PlanOutcome.Failed failed && failed.reason() == Reason.GoalUnreachable;
+    return fetched
+        .activePlan()
+        .filter(_ -> isUnreachable && valid.spec().goals().throughput() != null)
+        .filter(plan -> valid.isSpecOf(plan) || !valid.isProgramOf(plan))
+        .filter(fetched::hasConfigMap);
   }
 
   /** If only the autoscaler's target is new, the running plan is still a plan for the spec. */

@@ -85,7 +85,8 @@ public final class PlanContents {
         RecordedState.replication(plan.placement()),
         PlanContent.POD_DEFAULTS_LATEST,
         null,
-        secrets.isEmpty() ? null : secrets);
+        secrets.isEmpty() ? null : secrets,
+        contents.json.path("workload").path("transport").textValue());
   }
 
   private List<PlannedPart> parts() {

@@ -241,11 +241,15 @@ public final class PlanStore {
                     PlanObject.of(
                         blueprint, Sizing.of(wanted.getSpec().current()), valid.inputsHash())));
     if (!fetched.hasConfigMap(next)) {
-      ConfigMap whole = configMaps.apply(wanted.getMetadata().getName()).orElseThrow();
-      String packed = Objects.requireNonNull(whole.getBinaryData().get(PlanResource.WHOLE_PLAN));
-      writer.write(PlanConfigMap.of(blueprint, Owners.controller(next), packed));
+      writer.write(PlanConfigMap.of(blueprint, Owners.controller(next), packed(wanted)));
     }
     return next;
+  }
+
+  /** Returns the full plan from its ConfigMap, which must exist. */
+  public String packed(PlanResource plan) {
+    ConfigMap whole = configMaps.apply(plan.getMetadata().getName()).orElseThrow();
+    return Objects.requireNonNull(whole.getBinaryData().get(PlanResource.WHOLE_PLAN));
   }
 
   /** Records that all nodes of a migrated plan have received their initial state. */

@@ -57,14 +57,8 @@ public final class PlannerMain {
       Object outcome =
           switch (PlannerProtocol.JSON.readValue(request, PlannerProtocol.Request.class)) {
             case PlannerProtocol.Check(var source) -> checker.check(source);
-            case PlannerProtocol.Search(
-                    var source,
-                    var goals,
-                    var target,
-                    var nodeImage,
-                    var routers) ->
-                ProtocolPlanner.plan(
-                    checker.read(source), goals, target, nodeImage, routers, () -> isCancelled);
+            case PlannerProtocol.Search search ->
+                ProtocolPlanner.plan(checker.read(search.source()), search, () -> isCancelled);
           };
       String reply = PlannerProtocol.JSON.writeValueAsString(outcome);
       return reply.length() > PlannerProtocol.REPLY_CHARACTERS_MAX

@@ -51,9 +51,7 @@ public final class PlannerProcess implements PlanSearch, AutoCloseable {
       String nodeImage,
       OptionalInt routers,
       CancellationToken cancellation) {
-    var request =
-        new PlannerProtocol.Search(
-            valid.source(), valid.goals(), valid.target(), nodeImage, routers);
+    var request = new PlannerProtocol.Search(valid, nodeImage, routers);
     PlanOutcome outcome = call(request, PlanOutcome.class, cancellation);
     return outcome instanceof PlanOutcome.Made made ? withinObjectLimit(made) : outcome;
   }

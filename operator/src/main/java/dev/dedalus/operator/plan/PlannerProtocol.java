@@ -7,14 +7,16 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.dedalus.operator.validate.CheckOutcome;
 import dev.dedalus.operator.validate.CheckRequest;
 import dev.dedalus.operator.validate.ScalingTarget;
+import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.plan.Goals;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
  * The lines of JSON between the operator and its planner process. Both run the same build, so the
  * format has no version. One request is open at a time, and gets one reply.
  */
-final class PlannerProtocol {
+public final class PlannerProtocol {
   /** The line that asks to stop the open request. */
   static final String CANCEL = "cancel";
 
@@ -47,13 +49,32 @@ final class PlannerProtocol {
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
   private interface Tagged {}
 
-  sealed interface Request {}
+  public sealed interface Request {}
 
   /** Asks for a {@link CheckOutcome}. */
   record Check(CheckRequest source) implements Request {}
 
-  /** Asks for a {@link PlanOutcome}. */
-  record Search(
-      CheckRequest source, Goals goals, ScalingTarget target, String nodeImage, OptionalInt routers)
-      implements Request {}
+  /**
+   * Asks for a {@link PlanOutcome}.
+   *
+   * @param goals replace those of the spec
+   * @param target provides the autoscaler's cost factors and homes
+   * @param nodeImage what the plan's nodes will run
+   * @param routers how many the plan begins with; absent: as many as serve the goals best
+   * @param predecessor the packed running plan, if the search is for its successor
+   */
+  public record Search(
+      CheckRequest source,
+      Goals goals,
+      ScalingTarget target,
+      String nodeImage,
+      OptionalInt routers,
+      Optional<String> predecessor)
+      implements Request {
+
+    /** Asks for the plan of a valid spec. */
+    public Search(Validated.Valid valid, String nodeImage, OptionalInt routers) {
+      this(valid.source(), valid.goals(), valid.target(), nodeImage, routers, valid.predecessor());
+    }
+  }
 }

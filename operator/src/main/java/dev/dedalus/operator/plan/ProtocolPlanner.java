@@ -1,5 +1,6 @@
 package dev.dedalus.operator.plan;
 
+import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
 import dev.dedalus.cost.CostFactors;
@@ -20,6 +21,10 @@ import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.planner.search.GoalBounds;
 import dev.dedalus.planner.search.Planner;
 import dev.dedalus.syntax.Finding;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -32,21 +37,21 @@ public final class ProtocolPlanner {
    * The outcome.
    *
    * @param reading of a valid spec
-   * @param goals replace those of the spec
-   * @param target provides the autoscaler's cost factors and homes
-   * @param nodeImage what the plan's nodes will run
-   * @param routers how many the plan begins with; absent: as many as serve the goals best
    * @throws dev.dedalus.planner.search.PlanningStoppedException if patience was over before the
    *     search was
    */
   public static PlanOutcome plan(
-      ReadResult reading,
-      Goals goals,
-      ScalingTarget target,
-      String nodeImage,
-      OptionalInt routers,
-      CancellationToken cancellation) {
-    PlanningOutcome planning = search(reading, goals, target.factors(), cancellation);
+      ReadResult reading, PlannerProtocol.Search request, CancellationToken cancellation) {
+    ScalingTarget target = request.target();
+    OptionalInt routers = request.routers();
+    Inputs inputs = inputs(reading, request.goals(), target.factors());
+    PlanningOutcome planning =
+        request
+            .predecessor()
+            .flatMap(ProtocolPlanner::unpack)
+            .flatMap(running -> PlanningOutcome.successor(reading, inputs, running, cancellation))
+            .map(PlanningOutcome::new)
+            .orElseGet(() -> search(reading, request.goals(), target.factors(), cancellation));
     if (!planning.findings().isEmpty()) {
       Finding finding = planning.findings().getFirst();
       Reason reason = planning.plan().isPresent() ? Reason.GoalUnreachable : Reason.ProgramInvalid;
@@ -57,7 +62,7 @@ public final class ProtocolPlanner {
         routers.isPresent()
             ? found.withRouters(routers.getAsInt())
             : withHomes(reading, found, target);
-    PlanOutcome outcome = outcome(plan, PlanJson.write(plan), nodeImage);
+    PlanOutcome outcome = outcome(plan, PlanJson.write(plan), request.nodeImage());
     if (target.throughput() > 0 && outcome instanceof PlanOutcome.Made(var content, var packed)) {
       double reached =
           Math.min(
@@ -65,6 +70,16 @@ public final class ProtocolPlanner {
       return new PlanOutcome.Made(content.withTarget(reached), packed);
     }
     return outcome;
+  }
+
+  private static Optional<Plan> unpack(String packed) {
+    try {
+      return Optional.of(
+          PlanFile.read(
+              new ByteArrayInputStream(Base64.getDecoder().decode(packed)), "the running plan"));
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
   }
 
   /** Adds as many of the target's homes as the spec allows beside the nodes of a plan. */

@@ -10,7 +10,6 @@ import dev.dedalus.crds.ProgramSource;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.inputs.ConfigMapProgram;
-import dev.dedalus.inputs.ManifestWorkload;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.plan.ClientCalls;
@@ -42,7 +41,7 @@ public final class InputsHash {
 
   private InputsHash() {}
 
-  static String of(ProtocolSpec spec, Optional<ConfigMapProgram> configMap) {
+  static String of(ProtocolSpec spec, Optional<ConfigMapProgram> configMap, ClientCalls calls) {
     Access.Routers routers = spec.access().routers();
     Map<String, Object> inputs = new TreeMap<>();
     ProgramSource source = spec.program();
@@ -66,7 +65,6 @@ public final class InputsHash {
     if (spec.plan().assumeIndependentKeys()) {
       inputs.put("assumeIndependentKeys", true);
     }
-    ClientCalls calls = ManifestWorkload.calls(spec);
     if (!calls.equals(ClientCalls.BINARY)) {
       // Implied TLS is left out, so that closing a protocol to anonymous clients keeps its plan.
       inputs.put("calls", List.of(spec.access().tls() != null, calls.tokens()));
@@ -86,13 +84,12 @@ public final class InputsHash {
   }
 
   /** Returns the hash of everything that the predicted costs of a placement depend on. */
-  static String ofCosts(
-      ProtocolSpec spec, Optional<ConfigMapProgram> configMap, LibraryRevision revision) {
+  static String ofCosts(ProtocolSpec spec, CheckRequest source, LibraryRevision revision) {
     return hash(
         List.of(
-            ofProgram(spec, configMap, revision),
+            ofProgram(spec, source.configMap(), revision),
             spec.workload(),
-            ManifestWorkload.calls(spec),
+            source.calls(spec),
             spec.durability().mode(),
             spec.plan().profile(),
             spec.plan().costFactors()));

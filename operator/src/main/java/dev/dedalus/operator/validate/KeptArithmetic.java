@@ -27,7 +27,8 @@ final class KeptArithmetic {
     CheckRequest source = valid.source();
     return new Validated.Valid(
         valid.spec(),
-        new CheckRequest(source.manifest(), source.configMap(), source.revision(), true),
+        new CheckRequest(
+            source.manifest(), source.configMap(), source.revision(), true, source.keepsBinary()),
         program,
         valid.goals(),
         InputsHash.withRevision(InputsHash.ofSpec(valid.inputsHash()), source.revision(), true));

@@ -38,7 +38,8 @@ public final class ProgramChecker {
     ReadResult reading =
         ManifestInputs.of(
             manifest, request.configMap(), request.revision(), check -> programs.of(hash, check));
-    return request.wraps() ? reading.wrapping() : reading;
+    ReadResult kept = request.keepsBinary() ? reading.binaryByDefault() : reading;
+    return request.wraps() ? kept.wrapping() : kept;
   }
 
   private static Reason reason(List<Finding> errors) {

@@ -31,14 +31,32 @@ public sealed interface Validated {
    * It can be planned.
    *
    * @param inputsHash of all that the plan is made from
+   * @param predecessor the packed running plan, in a search for its successor
    */
   record Valid(
       ProtocolSpec spec,
       CheckRequest source,
       ProgramSummary program,
       Goals goals,
-      String inputsHash)
+      String inputsHash,
+      Optional<String> predecessor)
       implements Validated {
+
+    /** Creates a spec that is planned for its goals. */
+    public Valid(
+        ProtocolSpec spec,
+        CheckRequest source,
+        ProgramSummary program,
+        Goals goals,
+        String inputsHash) {
+      this(spec, source, program, goals, inputsHash, Optional.empty());
+    }
+
+    /** Returns the spec for a plan that only needs to be as fast as a packed plan. */
+    public Valid succeeding(String packed) {
+      return new Valid(spec, source, program, goals, inputsHash, Optional.of(packed));
+    }
+
     /** The same with other goals, for a question that the spec does not ask. */
     public Valid withGoals(Goals others) {
       return new Valid(spec, source, program, others, inputsHash);
@@ -91,7 +109,7 @@ public sealed interface Validated {
     }
 
     private String costsHash() {
-      return InputsHash.ofCosts(spec, source.configMap(), InputsHash.revision(inputsHash));
+      return InputsHash.ofCosts(spec, source, InputsHash.revision(inputsHash));
     }
 
     /** Whether a stored plan was made from this spec, with any revision of the library. */

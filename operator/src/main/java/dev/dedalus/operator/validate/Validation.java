@@ -10,6 +10,7 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.inputs.ConfigMapProgram;
+import dev.dedalus.inputs.ManifestWorkload;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.operator.fetch.Fetched;
@@ -62,7 +63,15 @@ public final class Validation {
         fetched.program() instanceof ProgramText.Found(ConfigMapProgram program)
             ? Optional.of(program)
             : Optional.empty();
-    CheckRequest request = new CheckRequest(resource.manifestText(), configMap, revision);
+    // Another transport would give a running protocol other pods, although nobody has asked for
+    // that.
+    boolean keepsBinary =
+        ManifestWorkload.hasDefaultTransport(manifest.protocol().spec())
+            && stored
+                .map(plan -> plan.getSpec().plan().transport() == null)
+                .orElse(revision.equals(LibraryRevision.FIRST));
+    CheckRequest request =
+        new CheckRequest(resource.manifestText(), configMap, revision, false, keepsBinary);
     return checks
         .ask(ResourceID.fromResource(resource), request)
         .map(outcome -> result(manifest.protocol().spec(), request, outcome, stored));
@@ -97,7 +106,7 @@ public final class Validation {
       CheckRequest request,
       CheckOutcome outcome,
       Optional<PlanResource> stored) {
-    String hash = InputsHash.of(spec, request.configMap());
+    String hash = InputsHash.of(spec, request.configMap(), request.calls(spec));
     boolean ranBefore =
         stored
             .filter(plan -> InputsHash.revision(plan).number() < LibraryRevision.LATEST.number())

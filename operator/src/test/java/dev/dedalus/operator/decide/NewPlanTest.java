@@ -62,6 +62,7 @@ class NewPlanTest {
     kind: DedalusProtocol
     metadata: {name: roles}
     spec:
+      workload: {transport: Binary}
       goals: {maxPods: %d}
       program:
         inline: |

@@ -57,6 +57,7 @@ class PlanChangeTest {
             null,
             null,
             null,
+            null,
             null);
     assertEquals(PlanChange.SWITCH, PlanChange.of(old, routers(3)));
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.InMemoryProtocol;
@@ -77,6 +78,21 @@ class PlanSelectorTest {
     InMemoryProtocol protocol = edited(VOTING, VOTING + ", goals: {maxPods: 2}");
     assertEquals(
         Reason.GoalUnreachable, keepsRunningPlan(protocol, Verdict.Stalled.class).reason());
+  }
+
+  @Test
+  void onlyAPlanForBinaryClientsReplacesTheDefaultTransport() {
+    String unstated = LARGER_STORE + ", workload: {}";
+    InMemoryProtocol fresh = new InMemoryProtocol(manifest(unstated));
+    PlanContent http = fresh.deploy().plan().getSpec().plan();
+    InMemoryProtocol running = edited(LARGER_STORE + ", workload: {transport: Binary}", unstated);
+
+    assertEquals("Http", http.transport());
+    assertEquals(List.of(), http.steps());
+    keepsRunningPlan(fresh, Verdict.Running.class);
+    keepsRunningPlan(running, Verdict.Running.class);
+    running.edit(manifest(LARGER_STORE + ", workload: {transport: Http}"));
+    assertInstanceOf(ReconcileAction.Migrate.class, running.decide());
   }
 
   @Test

@@ -293,7 +293,7 @@ class AsyncPlannerTest {
   private static PlanOutcome search(Validated.Valid spec, CancellationToken cancellation) {
     ReadResult reading = new ProgramChecker().read(spec.source());
     return ProtocolPlanner.plan(
-        reading, spec.goals(), spec.target(), "image", OptionalInt.empty(), cancellation);
+        reading, new PlannerProtocol.Search(spec, "image", OptionalInt.empty()), cancellation);
   }
 
   @Test

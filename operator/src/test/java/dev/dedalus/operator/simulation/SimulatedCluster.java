@@ -14,6 +14,7 @@ import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.ProtocolReconciler;
 import dev.dedalus.operator.ReconcileMetrics;
+import dev.dedalus.operator.Samples;
 import dev.dedalus.operator.ShardedStore;
 import dev.dedalus.operator.apply.InterruptionNotice;
 import dev.dedalus.operator.migrate.MigrationTasks;
@@ -185,7 +186,7 @@ final class SimulatedCluster {
     ProtocolResource protocol = new ProtocolResource();
     protocol.getMetadata().setName(NAME);
     protocol.getMetadata().setNamespace("test");
-    protocol.setSpec(spec);
+    protocol.setSpec(Samples.withClients(spec));
     store.put(protocol);
   }
 
@@ -197,7 +198,8 @@ final class SimulatedCluster {
   /** Replaces the whole spec. */
   void replaceSpec(JsonNode spec) {
     edit("null");
-    store.merge(protocol(), JsonNodeFactory.instance.objectNode().set("spec", spec));
+    store.merge(
+        protocol(), JsonNodeFactory.instance.objectNode().set("spec", Samples.withClients(spec)));
   }
 
   /** Whether a router is ready, and the servers have every acknowledged write. */

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.manifest.ManifestReader;
 import dev.dedalus.inputs.ConfigMapProgram;
+import dev.dedalus.inputs.ManifestWorkload;
+import dev.dedalus.plan.ClientCalls;
 import dev.dedalus.syntax.SourceText;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -67,11 +69,18 @@ class InputsHashTest {
     TreeMap<String, SourceText> entries = new TreeMap<>();
     entries.put("p", text);
     entries.put("q", new SourceText("configmap:m/q", other));
-    return InputsHash.of(spec(SPEC), Optional.of(new ConfigMapProgram(text, entries)));
+    return InputsHash.of(
+        spec(SPEC), Optional.of(new ConfigMapProgram(text, entries)), ClientCalls.BINARY);
   }
 
+  /** Returns the hash for a protocol whose stored plan is for binary clients. */
   private static String hash(String spec) {
-    return InputsHash.of(spec(spec), Optional.empty());
+    return InputsHash.of(
+        spec(spec),
+        Optional.empty(),
+        ManifestWorkload.hasDefaultTransport(spec(spec))
+            ? ClientCalls.BINARY
+            : ManifestWorkload.calls(spec(spec)));
   }
 
   private static ProtocolSpec spec(String spec) {

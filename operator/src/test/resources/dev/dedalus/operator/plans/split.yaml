@@ -6,6 +6,7 @@ protocol:
   metadata: {name: split}
   spec:
     program: {library: unused}
+    workload: {transport: Binary}
     goals: {throughput: 200000}
     durability: {mode: Ephemeral}
 plan:

@@ -1,9 +1,6 @@
 package dev.dedalus.cost;
 
-/**
- * The cost of socket reads and writes, each with its share of a step. All outstanding requests
- * share them.
- */
+/** The cost of steps, socket operations and fsyncs, which the requests of a batch share. */
 record BatchCost() implements CostTerm {
   @Override
   public String unit() {
@@ -17,6 +14,6 @@ record BatchCost() implements CostTerm {
 
   @Override
   public double price(NodeWork work, MachineProfile profile) {
-    return work.batches() * profile.batchMicros() / profile.outstanding();
+    return work.batches() * profile.batchMicros() + work.forces() * profile.forceMicros();
   }
 }

@@ -49,11 +49,13 @@ public record Loads(
     return new Loads(parts, router, micros, measured, factors);
   }
 
-  /** Returns these loads with the factor of each part's component, and that of the routers. */
-  public Loads withFactors(Placement placement, CostFactors byComponent) {
+  /** Returns these loads with the marginal factor of each part's component, and of the routers. */
+  public Loads withFactors(Placement placement, MachineProfile profile) {
     SortedMap<String, Double> byPart = new TreeMap<>();
-    byPart.put(CostFactors.ROUTER, byComponent.of(CostFactors.ROUTER));
-    placement.parts().forEach(part -> byPart.put(part.name(), byComponent.of(part.component())));
+    byPart.put(CostFactors.ROUTER, profile.marginalFactor(CostFactors.ROUTER));
+    placement
+        .parts()
+        .forEach(part -> byPart.put(part.name(), profile.marginalFactor(part.component())));
     return new Loads(parts, router, callMicros, measured, new CostFactors(byPart));
   }
 
@@ -62,7 +64,7 @@ public record Loads(
     double most = 0;
     double total = 0;
     for (NodeWork work : instances) {
-      double micros = CostTerm.micros(work.in(0), profile);
+      double micros = CostTerm.micros(work, profile);
       total += micros;
       if (micros > most) {
         most = micros;

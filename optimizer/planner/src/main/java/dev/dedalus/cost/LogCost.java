@@ -1,9 +1,6 @@
 package dev.dedalus.cost;
 
-/**
- * The cost of WAL records and fsyncs. A node fsyncs once for each step, so outstanding requests
- * share that cost.
- */
+/** The cost of WAL records. */
 record LogCost() implements CostTerm {
   @Override
   public String unit() {
@@ -17,7 +14,8 @@ record LogCost() implements CostTerm {
 
   @Override
   public double price(NodeWork work, MachineProfile profile) {
-    return work.logged() * profile.loggedMicros()
-        + work.forces() * profile.forceMicros() / profile.outstanding();
+    double fsyncs =
+        profile.dividesFsyncs() ? Math.min(1, work.logged()) / profile.outstanding() : 0;
+    return work.logged() * profile.loggedMicros() + fsyncs * profile.forceMicros();
   }
 }

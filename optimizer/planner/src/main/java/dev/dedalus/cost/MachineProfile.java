@@ -10,11 +10,14 @@ package dev.dedalus.cost;
  * @param rowMicros a derived row of each kind
  * @param tickMicros a tick, without its rows
  * @param loggedMicros a row in the WAL
- * @param forceMicros the fsyncs of a node while each outstanding request passes it once
+ * @param forceMicros the fsyncs of a node for one batch of requests
  * @param routerMessageMicros a message that a router receives or sends, on either side
  * @param httpCallMicros the additional cost of a single HTTP call over a binary request
- * @param outstanding the number of concurrent requests, which share batches
+ * @param outstanding the requests in a batch when pipelining clients saturate the unoptimized
+ *     program
  * @param skew the load of a part's busiest partition, relative to an even share
+ * @param dividesFsyncs whether partitions divide the cost of fsyncs, as in the plans of release 2
+ * @param components the calibrated costs of one program
  * @param factors the corrections for one program, which a profile's file does not hold
  */
 public record MachineProfile(
@@ -30,7 +33,13 @@ public record MachineProfile(
     double httpCallMicros,
     int outstanding,
     double skew,
+    boolean dividesFsyncs,
+    ComponentCosts components,
     CostFactors factors) {
+
+  /** The limit on the partitions of a part, which is the number of key slots. */
+  public static final int NODES_MAX = 4096;
+
   /** An HTTP call consists mostly of a socket read and a socket write. */
   private static final double BATCHES_PER_HTTP_CALL = 2;
 
@@ -80,6 +89,8 @@ public record MachineProfile(
         httpCallMicros,
         outstanding,
         skew,
+        false,
+        ComponentCosts.NONE,
         CostFactors.NONE);
   }
 
@@ -136,32 +147,46 @@ public record MachineProfile(
         routers * httpCallMicros,
         outstanding,
         busiest,
+        dividesFsyncs,
+        components,
         factors);
   }
 
   /** Returns the same prices with other corrections. */
   public MachineProfile withFactors(CostFactors others) {
-    return new MachineProfile(
-        batchMicros,
-        messageMicros,
-        gateMicros,
-        byteMicros,
-        rowMicros,
-        tickMicros,
-        loggedMicros,
-        forceMicros,
-        routerMessageMicros,
-        httpCallMicros,
-        outstanding,
-        skew,
-        others);
+    return copy(messageMicros, dividesFsyncs, components, others);
+  }
+
+  /** Returns the same prices with the calibrated costs of a program. */
+  public MachineProfile withComponents(ComponentCosts others) {
+    return copy(messageMicros, dividesFsyncs, others, factors);
+  }
+
+  /** Returns the same prices with {@link #dividesFsyncs}. */
+  public MachineProfile dividingFsyncs() {
+    return copy(messageMicros, true, components, factors);
+  }
+
+  /** Returns the factor of a component's costs, except those of batches. */
+  public double marginalFactor(String component) {
+    return factors.of(component) * components.marginal().of(component);
+  }
+
+  /** Returns the factor of a component's costs for batches. */
+  public double fixedFactor(String component) {
+    return factors.of(component) * components.fixed().of(component);
   }
 
   /** Returns the profile of a router, whose messages have their own cost. */
   public MachineProfile ofRouters() {
+    return copy(routerMessageMicros, dividesFsyncs, components, factors);
+  }
+
+  private MachineProfile copy(
+      double message, boolean divides, ComponentCosts calibrated, CostFactors corrections) {
     return new MachineProfile(
         batchMicros,
-        routerMessageMicros,
+        message,
         gateMicros,
         byteMicros,
         rowMicros,
@@ -172,6 +197,8 @@ public record MachineProfile(
         httpCallMicros,
         outstanding,
         skew,
-        factors);
+        divides,
+        calibrated,
+        corrections);
   }
 }

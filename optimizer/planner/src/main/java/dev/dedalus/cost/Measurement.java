@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The work per request on the nodes of a placement, counted in a simulation ({@link Meter}).
@@ -41,6 +42,31 @@ public record Measurement(
   public double messages(String sender, String relation) {
     SortedMap<String, Double> sent = messages.get(sender);
     return sent == null ? 0 : sent.getOrDefault(relation, 0.0);
+  }
+
+  /** Returns how many messages of a relation a part sends each second, whatever the load. */
+  public double messagesPerSecond(String part, String relation) {
+    return perSecond(TimerWork::messages, part, relation);
+  }
+
+  /** Returns how many facts a rule derives each second, whatever the load. */
+  public double derivedPerSecond(String part, String rule) {
+    return perSecond(TimerWork::derived, part, rule);
+  }
+
+  private double perSecond(
+      Function<TimerWork, SortedMap<String, SortedMap<String, Double>>> counts,
+      String part,
+      String name) {
+    return timers.stream()
+        .mapToDouble(timer ->
+            1_000
+                * counts
+                    .apply(timer)
+                    .getOrDefault(part, Collections.emptySortedMap())
+                    .getOrDefault(name, 0.0)
+                / timer.periodMillis())
+        .sum();
   }
 
   /** Returns how many rules of a part have derived a fact. */

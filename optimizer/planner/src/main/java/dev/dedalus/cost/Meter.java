@@ -64,8 +64,8 @@ public final class Meter {
     List<TimerWork> timers = new ArrayList<>();
     run.counts()
         .timers()
-        .forEach((period, firing) ->
-            timers.add(new TimerWork(period, new Meter(whole, traffic, firing).instances())));
+        .forEach(
+            (period, firing) -> timers.add(new Meter(whole, traffic, firing).timerWork(period)));
     return new Meter(whole, traffic, run.counts().requests()).measure(timers, run);
   }
 
@@ -83,6 +83,10 @@ public final class Meter {
       instances.computeIfAbsent(node.part(), part -> new ArrayList<>()).add(work(node));
     }
     return instances;
+  }
+
+  private TimerWork timerWork(long periodMillis) {
+    return new TimerWork(periodMillis, instances(), messages, derived);
   }
 
   private Measurement measure(List<TimerWork> timers, TrafficRun.Result run) {

@@ -10,8 +10,9 @@ package dev.dedalus.cost;
  * @param rows the derived rows
  * @param ticks the ticks that a request does not share with others in its step
  * @param logged the rows in the WAL
- * @param batches the socket reads and writes of a lone request; outstanding requests share them
- * @param forces the fsyncs of a lone request, which are shared too
+ * @param batches its share of the steps and the socket operations, which a simulation does not
+ *     count
+ * @param forces its share of the fsyncs, likewise
  */
 public record NodeWork(
     double received,
@@ -26,9 +27,9 @@ public record NodeWork(
   /** No work. */
   public static final NodeWork NONE = of(0, 0, 0);
 
-  /** Returns the work of messages alone. For a lone request, each message is a batch. */
+  /** Returns the work of messages alone. */
   public static NodeWork of(double received, double sent, double bytes) {
-    return new NodeWork(received, sent, 0, bytes, RowKindVector.NONE, 0, 0, received + sent, 0);
+    return new NodeWork(received, sent, 0, bytes, RowKindVector.NONE, 0, 0, 0, 0);
   }
 
   /** Returns this work with a number of messages that pass a gate. */
@@ -39,20 +40,12 @@ public record NodeWork(
   /** Returns this work with that of the rules. */
   public NodeWork deriving(RowKindVector derived, double ownTicks, double loggedRows) {
     return new NodeWork(
-        received,
-        sent,
-        gated,
-        bytes,
-        derived,
-        ownTicks,
-        loggedRows,
-        batches,
-        Math.min(1, loggedRows));
+        received, sent, gated, bytes, derived, ownTicks, loggedRows, batches, forces);
   }
 
-  /** Returns this work with another number of batches. */
-  public NodeWork in(double others) {
-    return new NodeWork(received, sent, gated, bytes, rows, ticks, logged, others, forces);
+  /** Returns this work with its share of the socket operations and the fsyncs. */
+  public NodeWork sharing(double operations, double fsyncs) {
+    return new NodeWork(received, sent, gated, bytes, rows, ticks, logged, operations, fsyncs);
   }
 
   /**
@@ -69,6 +62,6 @@ public record NodeWork(
         ticks * share,
         logged * share,
         batches,
-        forces * share);
+        forces);
   }
 }

@@ -16,14 +16,13 @@ public final class ProfileFit {
    *
    * @param work its work per request
    * @param isRouter whether the coefficients of routers apply
-   * @param outstanding the number of concurrent requests
    * @param micros its CPU time per request, above 0
    */
-  public record Sample(NodeWork work, boolean isRouter, int outstanding, double micros) {}
+  public record Sample(NodeWork work, boolean isRouter, double micros) {}
 
   private ProfileFit() {}
 
-  /** Returns the fitted profile for a number of outstanding requests, without skew. */
+  /** Returns the fitted profile with a size of batches at saturation, and without skew. */
   public static MachineProfile of(List<Sample> samples, int outstanding) {
     double[][] amounts = new double[samples.size()][PRICES];
     for (int i = 0; i < amounts.length; i++) {
@@ -31,13 +30,13 @@ public final class ProfileFit {
       for (int price = 0; price < PRICES; price++) {
         double[] one = new double[PRICES];
         one[price] = 1;
-        MachineProfile unit = profile(one, sample.outstanding());
+        MachineProfile unit = profile(one, outstanding);
         amounts[i][price] =
             CostTerm.micros(sample.work(), sample.isRouter() ? unit.ofRouters() : unit)
                 / sample.micros();
       }
     }
-    return profile(solve(amounts), outstanding);
+    return profile(solve(amounts, PRICES), outstanding);
   }
 
   private static MachineProfile profile(double[] prices, int outstanding) {
@@ -56,12 +55,12 @@ public final class ProfileFit {
         1);
   }
 
-  /** Returns the coefficients that bring each row as close to 1 as possible. */
-  private static double[] solve(double[][] amounts) {
-    double[] prices = new double[PRICES];
+  /** Returns the coefficients that bring the weighted sum of each row as close to 1 as possible. */
+  public static double[] solve(double[][] amounts, int coefficients) {
+    double[] prices = new double[coefficients];
     for (int round = 0; round < ROUNDS_MAX; round++) {
       double changed = 0;
-      for (int price = 0; price < PRICES; price++) {
+      for (int price = 0; price < prices.length; price++) {
         double better = Math.max(0, best(amounts, prices, price));
         changed = Math.max(changed, Math.abs(better - prices[price]));
         prices[price] = better;
@@ -79,7 +78,7 @@ public final class ProfileFit {
     double below = 0;
     for (double[] row : amounts) {
       double rest = 1;
-      for (int other = 0; other < PRICES; other++) {
+      for (int other = 0; other < prices.length; other++) {
         rest -= other == price ? 0 : row[other] * prices[other];
       }
       above += row[price] * rest;

@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.encoding.Json;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The JSON format of machine profiles, which {@code dedalus calibrate} writes. */
 public final class ProfileJson {
@@ -43,6 +46,15 @@ public final class ProfileJson {
     put(micros, "httpCall", profile.httpCallMicros());
     json.put("outstanding", profile.outstanding());
     put(json, "skew", profile.skew());
+    ComponentCosts costs = profile.components();
+    if (!costs.equals(ComponentCosts.NONE)) {
+      ObjectNode components = json.put("program", costs.program()).putObject("components");
+      for (String name : costs.fixed().byName().keySet()) {
+        ObjectNode component = components.putObject(name);
+        put(component, "fixed", costs.fixed().of(name));
+        put(component, "marginal", costs.marginal().of(name));
+      }
+    }
     return json;
   }
 
@@ -65,7 +77,27 @@ public final class ProfileJson {
     if (json.path("format").asInt() != FORMAT || !json.path("micros").isObject()) {
       throw new IllegalArgumentException("expected a machine profile of format " + FORMAT);
     }
-    return refined(required(json), json.path("micros"));
+    return refined(required(json), json.path("micros")).withComponents(components(json));
+  }
+
+  private static ComponentCosts components(JsonNode json) {
+    if (!json.has("program") && !json.has("components")) {
+      return ComponentCosts.NONE;
+    }
+    if (!json.path("program").isTextual() || !json.path("components").isObject()) {
+      throw new IllegalArgumentException(
+          "\"program\" must be a name, and \"components\" an object with its costs");
+    }
+    return new ComponentCosts(
+        json.path("program").textValue(), factors(json, "fixed"), factors(json, "marginal"));
+  }
+
+  private static CostFactors factors(JsonNode json, String kind) {
+    SortedMap<String, Double> byName = new TreeMap<>();
+    for (Map.Entry<String, JsonNode> component : json.path("components").properties()) {
+      byName.put(component.getKey(), number(component.getValue(), kind, 0, CostFactors.MAX));
+    }
+    return new CostFactors(byName);
   }
 
   private static MachineProfile required(JsonNode json) {
@@ -79,7 +111,7 @@ public final class ProfileJson {
         number(micros, "force", 0, PRICE_MAX),
         number(micros, "routerMessage", 0, PRICE_MAX),
         (int) number(json, "outstanding", 1, OUTSTANDING_MAX),
-        number(json, "skew", 1, WaterFilling.MOST));
+        number(json, "skew", 1, MachineProfile.NODES_MAX));
   }
 
   /** Adds the optional coefficients that the file has. */

@@ -9,8 +9,14 @@ import java.util.SortedMap;
  * rate of requests.
  *
  * @param instances by part, what one firing causes on each logical instance
+ * @param messages those of one firing, as in {@link Measurement#messages}
+ * @param derived the facts of one firing, as in {@link Measurement#derived}
  */
-public record TimerWork(long periodMillis, SortedMap<String, List<NodeWork>> instances) {
+public record TimerWork(
+    long periodMillis,
+    SortedMap<String, List<NodeWork>> instances,
+    SortedMap<String, SortedMap<String, Double>> messages,
+    SortedMap<String, SortedMap<String, Double>> derived) {
 
   /** Smaller corrections are below the model's accuracy. */
   private static final double NOTICEABLE = 0.01;
@@ -33,13 +39,9 @@ public record TimerWork(long periodMillis, SortedMap<String, List<NodeWork>> ins
     double share = 0;
     for (TimerWork timer : timers) {
       NodeWork firing = Objects.requireNonNull(timer.instances.get(part)).get(instance);
-      share += micros(firing, profile) / (MICROS_PER_MILLI * timer.periodMillis);
+      // On a busy node, a firing shares its step and its socket operations with requests.
+      share += CostTerm.micros(firing, profile) / (MICROS_PER_MILLI * timer.periodMillis);
     }
     return share > NOTICEABLE ? measured.times(1 / (1 - Math.min(share, SHARE_MAX))) : measured;
-  }
-
-  /** On a busy node, a firing shares its step and its socket operations with requests. */
-  private static double micros(NodeWork work, MachineProfile profile) {
-    return CostTerm.micros(work.in(0), profile);
   }
 }

@@ -11,6 +11,9 @@ public record ClientCalls(ClientTransport transport, boolean tls, boolean tokens
   /** Pipelined requests share the costs of TLS and tokens, so the model ignores both. */
   public static final ClientCalls BINARY = new ClientCalls(ClientTransport.BINARY, false, false);
 
+  /** The clients of a program that states nothing else: single calls with TLS. */
+  public static final ClientCalls DEFAULT = new ClientCalls(ClientTransport.HTTP, true, false);
+
   /** Returns clients with the same access and another transport. */
   public ClientCalls over(ClientTransport other) {
     return other == ClientTransport.BINARY ? BINARY : new ClientCalls(other, tls, tokens);

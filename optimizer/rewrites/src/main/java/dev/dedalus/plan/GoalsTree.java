@@ -110,6 +110,7 @@ final class GoalsTree {
       }
     }
     workload.clients().ifPresent(clients -> json.put("clients", clients));
+    workload.concurrency().ifPresent(inFlight -> json.put("concurrency", inFlight));
     ClientCalls calls = workload.calls();
     if (calls.transport() != ClientTransport.BINARY) {
       json.put("transport", calls.transport().label())
@@ -124,7 +125,16 @@ final class GoalsTree {
     List<Workload.RequestLoad> requests = new ArrayList<>();
     for (JsonCursor element :
         place
-            .object(List.of("requests", "clients", "transport", "tls", "tokens", "fields", "setup"))
+            .object(
+                List.of(
+                    "requests",
+                    "clients",
+                    "concurrency",
+                    "transport",
+                    "tls",
+                    "tokens",
+                    "fields",
+                    "setup"))
             .field("requests")
             .elements()) {
       element.object(List.of("name", "share", "payloadBytes", "keyed"));
@@ -135,14 +145,18 @@ final class GoalsTree {
               element.field("payloadBytes").integer(0, PAYLOAD_MAX),
               isSet(element, "keyed")));
     }
-    Optional<JsonCursor> clients = place.optional("clients");
     return new Workload(
         requests,
-        clients.isPresent()
-            ? OptionalInt.of(clients.get().integer(1, Workload.CLIENTS_MAX))
-            : OptionalInt.empty(),
+        count(place, "clients"),
+        count(place, "concurrency"),
         calls(place),
         WorkloadDataTree.read(place));
+  }
+
+  private static OptionalInt count(JsonCursor place, String key) throws PlanFormatException {
+    return place.optional(key).isPresent()
+        ? OptionalInt.of(place.field(key).integer(1, Workload.CLIENTS_MAX))
+        : OptionalInt.empty();
   }
 
   private static ClientCalls calls(JsonCursor place) throws PlanFormatException {

@@ -31,6 +31,11 @@ public record Prediction(
     return new Prediction(0, "", 0, pods, new TreeMap<>());
   }
 
+  /** Returns the CPU time per request of the busiest node, or 0 without an estimate. */
+  public double busiestMicros() {
+    return loadMicrosPerRequest.getOrDefault(busiest, 0.0);
+  }
+
   /** Whether the throughput and the loads come from a cost estimate. */
   public boolean isEstimated() {
     return !busiest.isEmpty();

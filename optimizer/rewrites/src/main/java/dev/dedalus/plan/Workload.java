@@ -10,10 +10,15 @@ import java.util.function.Predicate;
  *
  * @param requests each with a share above 0; requests that are not listed are not sent
  * @param clients the number of sessions that share the load, if it is known
+ * @param concurrency the number of requests in flight, if it is known
  */
 public record Workload(
-    List<RequestLoad> requests, OptionalInt clients, ClientCalls calls, WorkloadData data) {
-  /** The greatest number of clients that a workload can state. */
+    List<RequestLoad> requests,
+    OptionalInt clients,
+    OptionalInt concurrency,
+    ClientCalls calls,
+    WorkloadData data) {
+  /** The greatest number of clients, or of requests in flight, that a workload can state. */
   public static final int CLIENTS_MAX = 1_000_000;
 
   /** The default size of a field of type bytes or string. */
@@ -24,7 +29,7 @@ public record Workload(
   }
 
   public Workload(List<RequestLoad> requests, OptionalInt clients) {
-    this(requests, clients, ClientCalls.BINARY, WorkloadData.NONE);
+    this(requests, clients, OptionalInt.empty(), ClientCalls.BINARY, WorkloadData.NONE);
   }
 
   public Workload(List<RequestLoad> requests) {
@@ -46,7 +51,17 @@ public record Workload(
 
   /** Returns the same requests with other data. */
   public Workload with(WorkloadData other) {
-    return new Workload(requests, clients, calls, other);
+    return new Workload(requests, clients, concurrency, calls, other);
+  }
+
+  /** Returns the same requests from other clients. */
+  public Workload with(ClientCalls other) {
+    return new Workload(requests, clients, concurrency, other, data);
+  }
+
+  /** Returns the same requests with a number of them in flight. */
+  public Workload withConcurrency(int inFlight) {
+    return new Workload(requests, clients, OptionalInt.of(inFlight), calls, data);
   }
 
   /** Returns the size of a request's fields, or the default if the workload does not list it. */

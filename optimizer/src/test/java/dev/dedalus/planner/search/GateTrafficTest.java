@@ -3,11 +3,11 @@ package dev.dedalus.planner.search;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.cost.Batching;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
-import dev.dedalus.cost.Meter;
-import dev.dedalus.cost.Traffic;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.NumberedVotes;
 import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.Replay;
@@ -17,6 +17,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.testing.Tested;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -56,12 +57,20 @@ class GateTrafficTest {
 
   @Test
   void theUpstreamNodeWritesToAndReadsFromEachPartition() {
-    NodeGroups nodes =
-        nodes(gated(NumberedVotes.program(), NumberedVotes.gate()), MachineProfile.SHIPPED);
+    Placement placement = gated(NumberedVotes.program(), NumberedVotes.gate());
+    Loads loads = problem(placement, MachineProfile.SHIPPED).loads(placement);
+    Connections connections =
+        new Connections(
+            placement,
+            loads,
+            GateTraffic.of(placement, loads, MachineProfile.SHIPPED),
+            _ -> false,
+            OptionalInt.empty());
+    Batching large = new Batching(10_000, 10_000);
     assertEquals(
         2 * 5,
-        nodes.operations(SEQUENCER, 1, group -> group == LEADER ? 5 : 0)
-            - nodes.operations(SEQUENCER, 1, _ -> 0),
+        connections.operations(SEQUENCER, List.of(1, 6, 1, 1), large)
+            - connections.operations(SEQUENCER, List.of(1, 1, 1, 1), large),
         1e-9);
   }
 
@@ -71,12 +80,19 @@ class GateTrafficTest {
 
   private static double load(Placement placement, int group, int partitions) {
     List<Integer> counts = List.of(1, partitions, 1, 1);
-    return nodes(placement, FREE_SOCKETS).at(counts).get(group).load(counts.get(group));
+    PlanningProblem task = problem(placement, FREE_SOCKETS);
+    return NodeGroups.of(
+            placement,
+            task.loads(placement),
+            PartitionLocality.of(placement, task.workload()),
+            task)
+        .size(counts, GoalBounds.of(Goals.NONE))
+        .micros(group);
   }
 
-  private static NodeGroups nodes(Placement placement, MachineProfile profile) {
-    Workload workload = Workload.equalShares(placement.program());
-    Loads loads = Loads.of(Meter.measure(placement, Traffic.of(workload)), profile);
-    return NodeGroups.of(placement, loads, profile, PartitionLocality.of(placement, workload));
+  private static PlanningProblem problem(Placement placement, MachineProfile profile) {
+    CheckedProgram program = placement.program();
+    return new PlanningProblem(
+        program, Workload.equalShares(program), Goals.NONE, profile, CancellationToken.NONE);
   }
 }

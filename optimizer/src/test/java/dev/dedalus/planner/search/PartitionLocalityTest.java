@@ -150,7 +150,7 @@ class PartitionLocalityTest {
     assertEquals(List.of("key"), plan.steps().getFirst().step().keys().get("write"));
     assertTrue(
         plan.predicted().throughputPerSecond()
-            >= 4 * Planner.base(plan).predicted().throughputPerSecond());
+            >= 3 * Planner.base(plan).predicted().throughputPerSecond());
   }
 
   private static Plan planned(CheckedProgram program, Workload workload) {

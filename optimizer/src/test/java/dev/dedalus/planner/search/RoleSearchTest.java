@@ -88,7 +88,7 @@ class RoleSearchTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"mencius, 1.5", "hotstuff, 1.3"})
+  @CsvSource({"mencius, 1.5", "hotstuff, 1.15"})
   @Tag("tier-2")
   void aConsensusProtocolGainsAndPassesItsTest(String name, double gain) throws IOException {
     Plan plan = plan(Files.readString(Path.of("corpus", name + ".ded")), Aims.pods(40));

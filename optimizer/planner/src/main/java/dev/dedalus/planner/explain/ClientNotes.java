@@ -5,7 +5,10 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.Workload;
+import dev.dedalus.planner.search.Sizing;
 import dev.dedalus.semantics.StoredAnswers;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,6 +24,20 @@ public final class ClientNotes {
   private static final double MICROS_PER_SECOND = 1e6;
 
   private ClientNotes() {}
+
+  /** Says how many requests in flight the prediction needs. */
+  public static String ofConcurrency(ExplainedPlan plan) {
+    Sizing sizing = plan.shown().costs().sizing();
+    if (plan.plan().workload().concurrency().isEmpty()) {
+      return String.format(
+          Locale.ROOT,
+          "The prediction needs about %,.0f requests in flight. For fewer, set workload.concurrency.",
+          BigDecimal.valueOf(sizing.inFlight()).round(new MathContext(2)));
+    }
+    return String.format(
+            Locale.ROOT, "The prediction is for %,.0f requests in flight.", sizing.inFlight())
+        + (sizing.isLatencyBound() ? " They are too few to saturate any pod." : "");
+  }
 
   /** Returns the throughput of single HTTP calls, if the plan is for faster clients. */
   public static Optional<String> ofHttp(ExplainedPlan plan) {

@@ -22,7 +22,7 @@ final class LoadTable {
     lines.add(
         pad("all")
             + right(String.valueOf(shown.prediction().pods()))
-            + right(number(shown.loads().totalMicros())));
+            + right(number(shown.costs().sizing().totalMicros())));
     return lines;
   }
 

@@ -1,13 +1,17 @@
 package dev.dedalus.planner.explain;
 
 import dev.dedalus.cost.CostTerm;
+import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.NodeWork;
+import dev.dedalus.cost.PartLoad;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Prediction;
+import dev.dedalus.planner.search.NodeLoad;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 
 /**
@@ -26,45 +30,35 @@ public record NodeCost(
   /** The routers, then each part. */
   static List<NodeCost> of(CostedPlacement costed, MachineProfile profile) {
     List<NodeCost> costs = new ArrayList<>();
-    int routers = costed.routers();
-    NodeWork router = costed.loads().router().busiest().times(1.0 / routers);
-    MachineProfile prices = profile.ofRouters();
-    SequencedMap<String, Double> ofRouter = terms(router, prices, routers);
-    if (costed.loads().callMicros() > 0) {
-      ofRouter.put("HTTP", costed.loads().callMicros() / routers);
+    Loads loads = costed.loads();
+    SequencedMap<String, Double> ofRouter = terms(loads.router().busiest(), profile.ofRouters());
+    if (loads.callMicros() > 0) {
+      ofRouter.put("HTTP", loads.callMicros());
     }
-    costs.add(cost(costed, Prediction.ROUTER, routers, ofRouter));
+    costs.add(cost(costed, Prediction.ROUTER, costed.routers(), ofRouter));
     for (Part part : costed.placement().parts()) {
-      int instances = costed.loads().part(part.name()).instances();
-      NodeWork work =
-          costed
-              .loads()
-              .part(part.name())
-              .busiest()
-              .times(costed.shares().getOrDefault(part.name(), 1.0));
-      int nodes = instances * part.partitions();
-      costs.add(cost(costed, part.name(), nodes, terms(work, profile, part.partitions())));
+      PartLoad load = loads.part(part.name());
+      int nodes = load.instances() * part.partitions();
+      costs.add(cost(costed, part.name(), nodes, terms(load.busiest(), profile)));
     }
     return costs;
   }
 
+  /** Scales the terms of a whole instance to the share of its busiest node. */
   private static NodeCost cost(
       CostedPlacement costed, String name, int nodes, SequencedMap<String, Double> terms) {
-    Prediction prediction = costed.prediction();
-    double micros = prediction.loadMicrosPerRequest().getOrDefault(name, 0.0);
-    double busy = micros * prediction.throughputPerSecond() / 1e6;
-    terms.replaceAll((_, term) -> costed.loads().factors().of(name) * term);
-    double shared = terms.values().stream().mapToDouble(Double::doubleValue).sum();
-    terms.replace(BATCHES, Math.max(0, micros - shared));
+    NodeLoad load = Objects.requireNonNull(costed.costs().nodes().get(name));
+    double whole = terms.values().stream().mapToDouble(Double::doubleValue).sum();
+    terms.replaceAll((_, term) -> whole == 0 ? 0 : term * load.workMicros() / whole);
+    terms.replace(BATCHES, load.batchMicros());
+    double micros = costed.prediction().loadMicrosPerRequest().getOrDefault(name, 0.0);
+    double busy = micros * costed.prediction().throughputPerSecond() / 1e6;
     return new NodeCost(name, nodes, micros, terms, busy);
   }
 
-  /** What the busiest of several nodes shares with the others; not yet what its batches cost. */
-  private static SequencedMap<String, Double> terms(
-      NodeWork work, MachineProfile prices, int nodes) {
+  private static SequencedMap<String, Double> terms(NodeWork work, MachineProfile prices) {
     SequencedMap<String, Double> terms = new LinkedHashMap<>();
-    double skew = Math.min(nodes, prices.skew());
-    CostTerm.all().forEach(term -> terms.put(term.unit(), skew * term.price(work.in(0), prices)));
+    CostTerm.all().forEach(term -> terms.put(term.unit(), term.price(work, prices)));
     return terms;
   }
 }

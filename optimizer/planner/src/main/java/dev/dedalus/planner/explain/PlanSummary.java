@@ -29,6 +29,7 @@ final class PlanSummary {
     summary.add("Plan:", summary.pods());
     summary.add("Speed-up:", summary.speedUp());
     summary.add("Bottleneck:", summary.bottleneck());
+    summary.add("Load:", ClientNotes.ofConcurrency(plan));
     summary.add("Next step:", summary.remedy());
     summary.addObstacles();
     WorkloadNotes.of(plan.plan().program(), plan.before().loads().measured())
@@ -91,7 +92,7 @@ final class PlanSummary {
         Locale.ROOT,
         "%s, with %.2f µs of CPU time per request on its busiest pod",
         predicted.busiest(),
-        predicted.loadMicrosPerRequest().getOrDefault(predicted.busiest(), 0.0));
+        predicted.busiestMicros());
   }
 
   private String remedy() {

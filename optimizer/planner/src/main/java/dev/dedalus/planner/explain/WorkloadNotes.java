@@ -92,6 +92,9 @@ final class WorkloadNotes {
    * timers and messages use usually handles failures.
    */
   private Optional<String> unusedChannels() {
+    if (ServiceContract.isService(program)) {
+      return Optional.empty();
+    }
     List<String> unused =
         program.components().stream()
             .flatMap(component ->
@@ -107,7 +110,7 @@ final class WorkloadNotes {
             .limit(CHANNELS_MAX)
             .map(name -> "`" + name + "`")
             .toList();
-    return unused.isEmpty() || ServiceContract.isService(program)
+    return unused.isEmpty()
         ? Optional.empty()
         : Optional.of("requests hardly ever cause a message on " + String.join(" or ", unused));
   }

@@ -13,6 +13,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.Routes;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,13 +21,25 @@ import java.util.TreeMap;
 /**
  * The costs of an acknowledged or keyed gate that grow with the number of downstream partitions.
  *
+ * @param from the group of the upstream part, which is its position plus 1
+ * @param to the group of the downstream part
  * @param exchanges the batches and barriers that a request causes, on all logical nodes together
  * @param broadcastMicros what a request costs the upstream node for each further partition
  * @param replicatedMicros the work for a request that every partition repeats
  */
-record GateTraffic(double exchanges, double broadcastMicros, double replicatedMicros) {
+record GateTraffic(
+    int from, int to, double exchanges, double broadcastMicros, double replicatedMicros) {
 
-  static GateTraffic of(Placement placement, Gate gate, Loads loads, MachineProfile profile) {
+  /** Returns the traffic of each gate whose downstream part can have several partitions. */
+  static List<GateTraffic> of(Placement placement, Loads loads, MachineProfile profile) {
+    return placement.gates().stream()
+        .filter(gate -> gate.delivery() != Gate.Delivery.ORDERED)
+        .map(gate -> of(placement, gate, loads, profile))
+        .toList();
+  }
+
+  private static GateTraffic of(
+      Placement placement, Gate gate, Loads loads, MachineProfile profile) {
     Measurement measured = loads.measured();
     double barriers = 0;
     for (Route route : Routes.of(placement)) {
@@ -38,6 +51,8 @@ record GateTraffic(double exchanges, double broadcastMicros, double replicatedMi
         rows(measured, gate, gate.replicated()) * (profile.messageMicros() + profile.gateMicros());
     double ruleMicros = rowMicros == 0 ? 0 : replicatedRules(placement, gate, measured, profile);
     return new GateTraffic(
+        1 + placement.parts().indexOf(placement.part(gate.from())),
+        1 + placement.parts().indexOf(placement.part(gate.to())),
         rows(measured, gate, gate.channels()) + barriers,
         rowMicros * loads.part(gate.from()).busiestPart(),
         (rowMicros + ruleMicros) * loads.part(gate.to()).busiestPart());

@@ -1,6 +1,5 @@
 package dev.dedalus.planner.search;
 
-import dev.dedalus.cost.WaterFilling.Group;
 import dev.dedalus.placement.Part;
 import dev.dedalus.planner.candidates.Phase;
 import dev.dedalus.rewrite.Step;
@@ -72,7 +71,7 @@ final class GreedySearch {
 
   /** Returns the best numbers of partitions and routers if the given parts can be split. */
   Optional<Sizing> size(SearchState structure, Predicate<String> splittable) {
-    return Sizing.of(nodes(structure, splittable), bounds, structure.loads().totalMicros());
+    return allocator(structure, splittable).best();
   }
 
   /** Returns the best numbers of partitions and routers. */
@@ -80,14 +79,15 @@ final class GreedySearch {
     return size(structure, structure::isSplittable);
   }
 
-  private NodeGroups nodes(SearchState structure, Predicate<String> splittable) {
-    return NodeGroups.of(
-            structure.placement(), structure.loads(), task.profile(), structure.locality())
-        .within(task.goals(), structure.parts(), splittable);
+  Allocator allocator(SearchState structure, Predicate<String> splittable) {
+    return new Allocator(
+        NodeGroups.of(structure.placement(), structure.loads(), structure.locality(), task)
+            .within(task.goals(), structure.parts(), splittable),
+        bounds);
   }
 
-  NodeGroups nodes(SearchState structure) {
-    return nodes(structure, structure::isSplittable);
+  Allocator allocator(SearchState structure) {
+    return allocator(structure, structure::isSplittable);
   }
 
   /**
@@ -103,19 +103,21 @@ final class GreedySearch {
         .map(Part::name)
         .filter(name -> !structure.isSplittable(name))
         .forEach(held::add);
-    Optional<Sizing> then =
-        size(structure, name -> structure.isSplittable(name) || held.contains(name));
     return held.contains(part)
-        && then.isPresent()
-        && Score.of(structure, then.get(), bounds)
-            .improvesOn(Score.of(structure, now.get(), bounds));
+        && score(structure, name -> structure.isSplittable(name) || held.contains(name))
+            .filter(
+                then -> then.improvesOn(score(structure, structure::isSplittable).orElseThrow()))
+            .isPresent();
+  }
+
+  private Optional<Score> score(SearchState structure, Predicate<String> splittable) {
+    Allocator allocator = allocator(structure, splittable);
+    return allocator.best().map(sizing -> Score.of(structure, sizing, allocator.nodes()));
   }
 
   private Optional<Score> score(SearchState structure) {
     boolean allowed = structure.hops() <= task.goals().maxAddedHops().orElse(Integer.MAX_VALUE);
-    return allowed
-        ? size(structure).map(sizing -> Score.of(structure, sizing, bounds))
-        : Optional.empty();
+    return allowed ? score(structure, structure::isSplittable) : Optional.empty();
   }
 
   private Optional<Score> improved(Score current) {
@@ -178,12 +180,8 @@ final class GreedySearch {
         .min(Comparator.naturalOrder());
   }
 
-  private static boolean isLeast(Sizing sizing) {
-    long least = 0;
-    for (Group group : sizing.groups()) {
-      least += (long) group.least() * group.pods();
-    }
-    return sizing.allocation().pods() == least;
+  private boolean isLeast(Sizing sizing) {
+    return !sizing.isPartitioned() && sizing.routers() == task.goals().routersMin();
   }
 
   /** Returns the parts whose nodes have this share of the highest load, the busiest first. */
@@ -191,7 +189,7 @@ final class GreedySearch {
     List<Part> parts = structure.parts();
     List<Integer> order = new ArrayList<>();
     for (int i = 0; i < parts.size(); i++) {
-      if (load(sizing, i) >= share * sizing.allocation().micros()) {
+      if (load(sizing, i) >= share * sizing.busiestMicros()) {
         order.add(i);
       }
     }
@@ -200,7 +198,7 @@ final class GreedySearch {
   }
 
   private static double load(Sizing sizing, int part) {
-    return sizing.groups().get(part + 1).load(sizing.partitions(part));
+    return sizing.micros(part + 1);
   }
 
   private Score withoutNeedless(Score best, int fixedSteps) {

@@ -1,7 +1,7 @@
 package dev.dedalus.planner.search;
 
-import static dev.dedalus.planner.search.ShardCoefficients.GAIN_MIN;
-import static dev.dedalus.planner.search.ShardCoefficients.LOAD_TOLERANCE;
+import static dev.dedalus.planner.search.ShardChoice.GAIN_MIN;
+import static dev.dedalus.planner.search.Sizing.LOAD_TOLERANCE;
 
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.placement.Part;
@@ -9,6 +9,7 @@ import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.ShardBounds;
+import dev.dedalus.plan.Workload;
 import dev.dedalus.planner.candidates.Relays;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.ShardPartitioning;
@@ -20,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
@@ -35,7 +37,8 @@ public final class LimitDiagnosis {
   private final int budget;
   private final CancellationToken cancellation;
   private final Optional<SearchState> structure;
-  private final Optional<ShardCostModel> shardModel;
+  private final Optional<ShardLoads> shardLoads;
+  private final PlanningProblem task;
 
   /** Another size of the plan, with its throughput relative to the plan's. */
   private record Resized(long pods, int routers, int shards, double gain) {}
@@ -47,15 +50,14 @@ public final class LimitDiagnosis {
     this.profile = profile;
     this.budget = budget;
     this.cancellation = cancellation;
-    PlanningProblem task =
-        new PlanningProblem(plan.program(), plan.workload(), goals, profile, cancellation);
+    this.task = new PlanningProblem(plan.program(), plan.workload(), goals, profile, cancellation);
     this.structure =
         isSharded()
             ? Optional.empty()
             : new SearchSpace(task, SearchLimits.STANDARD).unpartitioned(plan);
-    this.shardModel =
+    this.shardLoads =
         isSharded() || ShardSearch.isAllowed(task)
-            ? Optional.of(ShardCostModel.measure(task))
+            ? Optional.of(ShardLoads.measure(task))
             : Optional.empty();
   }
 
@@ -114,6 +116,10 @@ public final class LimitDiagnosis {
     if (goals.maxCpu().isPresent() && faster(goals.withoutBudget(), budget).isPresent()) {
       return "More pods would need more cores than maxCpu allows.";
     }
+    if (plan.workload().concurrency().isPresent() && gainsWithMoreRequests()) {
+      return "The other pods would gain too little with the %d requests in flight of workload.concurrency."
+          .formatted(plan.workload().concurrency().getAsInt());
+    }
     Goals anyRouters = goals.withRoutersAsNeeded();
     ShardBounds uncapped = ShardBounds.atLeast(goals.shards().min());
     return faster(anyRouters, budget)
@@ -140,7 +146,7 @@ public final class LimitDiagnosis {
     double gain = next.predicted().throughputPerSecond() / plan.predicted().throughputPerSecond();
     return Optional.of(
             new Resized(next.predicted().pods(), next.routers(), next.placement().shards(), gain))
-        .filter(_ -> gain >= LOAD_TOLERANCE);
+        .filter(_ -> gain >= gainMin());
   }
 
   private Optional<String> exceededLimits(Resized next) {
@@ -210,10 +216,27 @@ public final class LimitDiagnosis {
         .orElse("More nodes would cost about as much in socket operations as they gain.");
   }
 
+  /**
+   * Whether the planner uses more of the budget if it may assume any number of requests in flight.
+   */
+  private boolean gainsWithMoreRequests() {
+    Workload stated = plan.workload();
+    Workload saturating =
+        new Workload(
+            stated.requests(),
+            stated.clients(),
+            OptionalInt.empty(),
+            stated.calls(),
+            stated.data());
+    Goals within = goals.within(OptionalDouble.empty(), budget);
+    return Planner.plan(plan.program(), saturating, within, profile, cancellation)
+            instanceof PlanResult.Planned(Plan next)
+        && next.placement().nodes().size() > plan.placement().nodes().size();
+  }
+
   static boolean isBottleneck(Plan plan, String part) {
     Map<String, Double> micros = plan.predicted().loadMicrosPerRequest();
-    return LOAD_TOLERANCE * micros.getOrDefault(part, 0.0)
-        >= micros.getOrDefault(plan.predicted().busiest(), 0.0);
+    return LOAD_TOLERANCE * micros.getOrDefault(part, 0.0) >= plan.predicted().busiestMicros();
   }
 
   /** The faster size with the smallest budget. */
@@ -232,7 +255,7 @@ public final class LimitDiagnosis {
     Goals within = relaxed.within(OptionalDouble.empty(), pods);
     return structure
         .flatMap(state -> partitioned(state, within))
-        .filter(next -> next.gain() >= LOAD_TOLERANCE)
+        .filter(next -> next.gain() >= gainMin())
         .or(() ->
             sharded(within)
                 .filter(next -> next.gain() >= (isSharded() ? LOAD_TOLERANCE : GAIN_MIN)));
@@ -240,33 +263,38 @@ public final class LimitDiagnosis {
 
   private Optional<Resized> partitioned(SearchState state, Goals within) {
     NodeGroups nodes =
-        NodeGroups.of(state.placement(), state.loads(), profile, state.locality())
+        NodeGroups.of(state.placement(), state.loads(), state.locality(), task)
             .within(within, state.parts(), part -> isSplittable(state, part));
-    return Sizing.of(nodes, GoalBounds.of(within), state.loads().totalMicros())
-        .map(size -> new Resized(size.allocation().pods(), size.routers(), 1, gain(size.micros())));
+    return new Allocator(nodes, GoalBounds.of(within)).best().map(this::resized);
   }
 
   private Optional<Resized> sharded(Goals within) {
-    return shardModel
-        .flatMap(model -> new ShardAllocator(model, within).best())
+    return shardLoads
+        .flatMap(loads -> new ShardChoice(loads, task, within).best())
         .filter(size -> isSharded() || size.isPartitioned())
-        .map(size ->
-            new Resized(
-                size.pods(),
-                size.routers(),
-                size.shards(),
-                gain(size.micros(GoalBounds.of(within)))));
+        .map(this::resized);
   }
 
   private static boolean isSplittable(SearchState state, String part) {
     return state.isSplittable(part) && !Relays.isRelay(state.replay().plainSteps(), part);
   }
 
+  /** The gain from which the planner would choose another plan without shards. */
+  private double gainMin() {
+    return plan.workload().concurrency().isPresent() && plan.steps().isEmpty()
+        ? Planner.CERTAIN_GAIN
+        : LOAD_TOLERANCE;
+  }
+
   private boolean isSharded() {
     return plan.placement().shards() > 1;
   }
 
-  private double gain(double micros) {
-    return MICROS_PER_SECOND / micros / plan.predicted().throughputPerSecond();
+  private Resized resized(Sizing size) {
+    double gain = MICROS_PER_SECOND / size.micros() / plan.predicted().throughputPerSecond();
+    if (plan.workload().concurrency().isPresent()) {
+      gain = Math.min(gain, plan.predicted().busiestMicros() / size.busiestMicros());
+    }
+    return new Resized(size.pods(), size.routers(), size.shards(), gain);
   }
 }

@@ -1,264 +1,299 @@
 package dev.dedalus.planner.search;
 
+import dev.dedalus.cost.Batching;
 import dev.dedalus.cost.CostFactors;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.PartLoad;
-import dev.dedalus.cost.WaterFilling;
-import dev.dedalus.cost.WaterFilling.Group;
-import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Goals;
+import dev.dedalus.plan.RequestPaths;
 import dev.dedalus.plan.Route;
-import dev.dedalus.plan.Routes;
+import dev.dedalus.plan.Workload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
-import java.util.function.IntUnaryOperator;
+import java.util.function.Function;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 
 /**
- * The routers and the parts of a placement as groups of nodes. The nodes of a group divide the cost
- * of messages, but not that of sockets. Each node reads from and writes to every peer, and with
- * more peers, fewer requests share a batch.
+ * The cost model of a placement, with or without shards (docs/internals/planner.md#cost-model).
+ * Group 0 is the routers, and the parts follow in order.
  *
- * <p>A faster plan has more outstanding requests, but they wait at more nodes that are equally
- * busy. If the busiest node has an eighth of the work, a batch is twice as large.
- *
- * <p>Partition keys can lower the number of peers and enlarge the batches ({@link
- * PartitionLocality}).
+ * <p>The nodes of a group divide the work of requests, but not the cost of batches. For each batch
+ * that reaches it, a node pays a step, an fsync of its own WAL, and its {@link Connections}.
  */
 final class NodeGroups {
-  /** The connections of clients, which routers share, unless the workload states their number. */
-  private static final int CLIENTS = 6;
-
-  /** The reads and writes between routers and nodes that count in full. */
-  private static final double ROUTER_SOCKETS = 4;
 
   /** The fixed cost of a step, in socket operations. */
   private static final double STEP = 4;
 
-  /** The number of messages per request from which every batch contains some. */
-  private static final double RARE = 1.0 / 8;
+  /**
+   * Each further shard in a step costs one socket operation for this many rules that derive rows
+   * under load, because it evaluates its own ticks.
+   */
+  private static final double RULES_PER_OPERATION = 20;
 
-  private final MachineProfile profile;
+  /** The waits that the model assumes. A request crosses the network three times each way. */
+  private static final double HOP_MICROS = 100;
+
+  private static final double FSYNC_MICROS = 1_000;
+  private static final int HOPS = 6;
+
+  private final Costs costs;
   private final List<Member> members;
-  private final List<GateLink> gates;
 
   /**
-   * How many sockets a node of each group reads and writes for each partition of each other group.
+   * What does not depend on the limits of the groups.
+   *
+   * @param callMicros the cost of HTTP on all routers
+   * @param wholeMicros the work of all parts of the busiest component together, or of all routers
+   * @param waitMicros the time that a request spends in the network and in fsyncs
    */
-  private final double[][] sockets;
-
-  /** Like {@link #sockets}, for aligned routes, which lead only to some partitions. */
-  private final double[][] alignedSockets;
-
-  private final PartitionLocality locality;
-
-  /** The CPU time per request of all parts of the busiest component together, or of all routers. */
-  private final double wholeMicros;
-
-  /** The cost of HTTP on all routers. It does not change the batches between routers and nodes. */
-  private final double callMicros;
+  private record Costs(
+      MachineProfile profile,
+      Workload workload,
+      int shards,
+      Connections connections,
+      List<GateTraffic> gates,
+      double callMicros,
+      double wholeMicros,
+      double waitMicros) {}
 
   /**
    * A group.
    *
-   * @param factor multiplies all its costs
-   * @param least its minimum number of nodes
+   * @param component the name of its cost factors
+   * @param work that of its busiest node for each number of partitions, without skew
+   * @param shardStep the cost of one shard's step, in socket operations
+   * @param least its minimum number of partitions
    */
-  private record Member(PartLoad load, double factor, RequestKey bursts, int least, int most) {}
+  private record Member(
+      String component,
+      PartLoad load,
+      IntToDoubleFunction work,
+      double shardStep,
+      RequestKey bursts,
+      int least,
+      int most) {
 
-  /** A gate whose downstream group can have several partitions. */
-  private record GateLink(int from, int to, GateTraffic traffic) {}
+    /** A group whose partitions have equal shares. */
+    Member(String component, PartLoad load, RequestKey bursts, int most) {
+      this(component, load, count -> load.instanceMicros() / count, 0, bursts, 1, most);
+    }
 
-  /**
-   * All channels from one group to another, which share a connection.
-   *
-   * @param isWithin whether it joins only parts of the same logical node
-   */
-  private record Link(int from, int to, boolean isWithin) {}
-
-  private NodeGroups(
-      MachineProfile profile,
-      List<Member> members,
-      List<GateLink> gates,
-      double[][] sockets,
-      double[][] alignedSockets,
-      PartitionLocality locality,
-      double wholeMicros,
-      double callMicros) {
-    this.callMicros = callMicros;
-    this.alignedSockets = alignedSockets;
-    this.locality = locality;
-    this.wholeMicros = wholeMicros;
-    this.profile = profile;
-    this.members = members;
-    this.gates = gates;
-    this.sockets = sockets;
+    Member within(int fewest, int limit) {
+      return new Member(component, load, work, shardStep, bursts, fewest, limit);
+    }
   }
 
-  /** Returns the groups of a placement, without a limit on their sizes. */
+  private NodeGroups(Costs costs, List<Member> members) {
+    this.costs = costs;
+    this.members = members;
+  }
+
+  /** Returns the groups of a placement without shards, and without a limit on their sizes. */
   static NodeGroups of(
-      Placement placement, Loads loads, MachineProfile profile, PartitionLocality locality) {
+      Placement placement, Loads loads, PartitionLocality locality, PlanningProblem task) {
+    return of(
+        placement,
+        1,
+        loads,
+        loads,
+        locality::isAligned,
+        part ->
+            new Member(
+                part.component(),
+                loads.part(part.name()),
+                locality.burstsOf(part.name()),
+                locality.partitionsMax(part.name())),
+        task);
+  }
+
+  /** Returns the groups for a number of shards. Only partitions with common shards are peers. */
+  static NodeGroups ofShards(ShardLoads loads, int shards, PlanningProblem task) {
+    Loads averaged = loads.averaged(shards);
+    return of(
+        loads.unsharded(),
+        shards,
+        averaged,
+        loads.ofOneShard(),
+        route -> !route.from().equals(Route.CLIENT) && !route.to().equals(Route.CLIENT),
+        part ->
+            new Member(
+                part.component(),
+                averaged.part(part.name()),
+                count -> loads.busiestNode(part.name(), shards, count),
+                Math.max(1, averaged.measured().activeRules(part.name()) / RULES_PER_OPERATION),
+                RequestKey.REQUEST,
+                1,
+                shards),
+        task);
+  }
+
+  private static NodeGroups of(
+      Placement placement,
+      int shards,
+      Loads loads,
+      Loads unsharded,
+      Predicate<Route> isAligned,
+      Function<Part, Member> member,
+      PlanningProblem task) {
     List<Member> members = new ArrayList<>();
     members.add(
         new Member(
-            loads.router(),
-            loads.factors().of(CostFactors.ROUTER),
-            RequestKey.REQUEST,
-            1,
-            WaterFilling.MOST));
+            CostFactors.ROUTER, loads.router(), RequestKey.REQUEST, MachineProfile.NODES_MAX));
     Map<String, Double> components = new HashMap<>();
-    components.put(Route.CLIENT, loads.router().instanceMicros());
+    components.put(CostFactors.ROUTER, loads.router().instanceMicros());
     for (Part part : placement.parts()) {
-      PartLoad load = loads.part(part.name());
-      members.add(
-          new Member(
-              load,
-              loads.factors().of(part.name()),
-              locality.burstsOf(part.name()),
-              1,
-              locality.partitionsMax(part.name())));
-      components.merge(part.component(), load.instanceMicros(), Double::sum);
+      members.add(member.apply(part));
+      components.merge(part.component(), unsharded.part(part.name()).instanceMicros(), Double::sum);
     }
-    List<Route> routes = Routes.of(placement);
-    List<Route> unaligned = routes.stream().filter(route -> !locality.isAligned(route)).toList();
-    List<GateLink> gates = gates(placement, loads, profile);
-    double[][] sockets = socketsBetween(members, links(placement, unaligned, gates, loads));
-    double[][] aligned = socketsBetween(members, links(placement, routes, gates, loads));
-    for (int group = 0; group < members.size(); group++) {
-      for (int other = 0; other < members.size(); other++) {
-        aligned[group][other] -= sockets[group][other];
-      }
-    }
+    List<GateTraffic> gates = GateTraffic.of(placement, loads, task.profile());
     return new NodeGroups(
-        profile,
-        members,
-        gates,
-        sockets,
-        aligned,
-        locality,
-        Collections.max(components.values()),
-        loads.callMicros());
+        new Costs(
+            task.profile(),
+            task.workload(),
+            shards,
+            new Connections(placement, loads, gates, isAligned, task.workload().clients()),
+            gates,
+            loads.callMicros(),
+            Collections.max(components.values()),
+            task.workload().concurrency().isPresent() ? waitMicros(placement, members) : 0),
+        members);
   }
 
-  private static List<GateLink> gates(Placement placement, Loads loads, MachineProfile profile) {
-    List<String> parts = placement.parts().stream().map(Part::name).toList();
-    return placement.gates().stream()
-        .filter(gate -> gate.delivery() != Gate.Delivery.ORDERED)
-        .map(gate ->
-            new GateLink(
-                1 + parts.indexOf(gate.from()),
-                1 + parts.indexOf(gate.to()),
-                GateTraffic.of(placement, gate, loads, profile)))
-        .toList();
-  }
-
-  private static double[][] socketsBetween(List<Member> members, SequencedMap<Link, Double> links) {
-    double[][] sockets = new double[members.size()][members.size()];
-    links.forEach((link, messages) -> {
-      PartLoad from = members.get(link.from()).load();
-      PartLoad to = members.get(link.to()).load();
-      sockets[link.from()][link.to()] += sockets(link, messages, from, to);
-      sockets[link.to()][link.from()] += sockets(link, messages, to, from);
-    });
-    return sockets;
-  }
-
-  /** Returns the messages per request on each link. */
-  private static SequencedMap<Link, Double> links(
-      Placement placement, List<Route> routes, List<GateLink> gates, Loads loads) {
-    List<String> names = new ArrayList<>(List.of(Route.CLIENT));
-    placement.parts().forEach(part -> names.add(part.name()));
-    SequencedMap<Link, Double> links = new LinkedHashMap<>();
-    for (Route route : routes) {
-      int from = Math.max(0, names.indexOf(route.from()));
-      int to = Math.max(0, names.indexOf(route.to()));
-      boolean isWithin =
-          placement.generated().containsKey(route.relation())
-              && from * to > 0
-              && placement
-                  .part(route.from())
-                  .component()
-                  .equals(placement.part(route.to()).component());
-      double messages = loads.measured().messages(route.from(), route.relation());
-      links.merge(new Link(from, to, isWithin), messages, Double::sum);
-    }
-    // Batches and markers go downstream. Acknowledgements and barrier requests come back.
-    for (GateLink gate : gates) {
-      links.merge(new Link(gate.from(), gate.to(), true), gate.traffic().exchanges(), Math::max);
-      links.merge(new Link(gate.to(), gate.from(), true), gate.traffic().exchanges(), Math::max);
-    }
-    return links;
-  }
-
-  /**
-   * Counts one socket for each active instance at the other end, or a fraction if messages are
-   * rare.
-   */
-  private static double sockets(Link link, double messages, PartLoad here, PartLoad there) {
-    double used = Math.min(1, messages * here.busiestPart() / RARE);
-    return link.isWithin() ? used : used / there.busiestPart();
+  private static double waitMicros(Placement placement, List<Member> members) {
+    boolean logs = members.stream().anyMatch(member -> member.load().busiest().logged() > 0);
+    return HOP_MICROS * (HOPS + RequestPaths.addedHops(placement))
+        + FSYNC_MICROS * ((logs ? 1 : 0) + RequestPaths.addedFsyncs(placement));
   }
 
   /** Limits the routers as the goals do, and each part that cannot be split to one partition. */
   NodeGroups within(Goals goals, List<Part> parts, Predicate<String> splittable) {
     List<Member> limited = new ArrayList<>();
-    for (Member member : members) {
-      int least = limited.isEmpty() ? goals.routersMin() : 1;
-      int most =
-          limited.isEmpty()
-              ? goals.routersMax()
-              : splittable.test(parts.get(limited.size() - 1).name()) ? member.most() : 1;
-      limited.add(new Member(member.load(), member.factor(), member.bursts(), least, most));
+    limited.add(members.getFirst().within(goals.routersMin(), goals.routersMax()));
+    for (Part part : parts) {
+      Member member = members.get(limited.size());
+      limited.add(member.within(1, splittable.test(part.name()) ? member.most() : 1));
     }
-    return new NodeGroups(
-        profile, limited, gates, sockets, alignedSockets, locality, wholeMicros, callMicros);
+    return new NodeGroups(costs, limited);
   }
 
-  /** Returns the minimum number of nodes of each group. */
+  /** Returns the minimum number of partitions of each group. */
   List<Integer> least() {
     return members.stream().map(Member::least).toList();
   }
 
-  /** Returns the groups with their socket costs at these sizes, the routers first. */
-  List<Group> at(List<Integer> counts) {
-    List<Group> groups = new ArrayList<>();
+  /** Returns the maximum number of partitions of a group. */
+  int most(int group) {
+    return members.get(group).most();
+  }
+
+  /** Returns whether two groups have fewer peers if the size of one divides that of the other. */
+  boolean areAligned(int group, int other) {
+    return costs.connections().areAligned(group, other);
+  }
+
+  /** Returns the work of a group's busiest node, without the costs of batches and any factor. */
+  double work(int group, int count) {
+    return Math.min(count, costs.profile().skew()) * members.get(group).work().applyAsDouble(count);
+  }
+
+  /** Returns the costs with a number of routers, and of each part's partitions. */
+  Sizing size(List<Integer> counts, GoalBounds bounds) {
     double spread = spread(counts);
-    double batchRequests = profile.outstanding() * Math.cbrt(spread);
-    double burstGain = burstGain(counts, spread);
+    Batching batching = Batching.of(costs.workload(), costs.profile(), spread);
+    double burstGain = burstGain(counts, batching, spread);
+    List<NodeLoad> loads = new ArrayList<>();
+    double totalMicros = 0;
+    double pathMicros = 0;
+    int pods = 0;
     for (int group = 0; group < members.size(); group++) {
       Member member = members.get(group);
-      double gain = group == 0 || counts.get(group) > 1 ? burstGain : 1;
-      double each = sockets(group, counts) * profile.batchMicros() / batchRequests / gain;
-      double micros = member.load().instanceMicros() + each + (group == 0 ? callMicros : 0);
-      for (GateLink gate : gates) {
-        if (gate.from() == group) {
-          micros += gate.traffic().broadcastMicros() * (counts.get(gate.to()) - 1);
-        } else if (gate.to() == group && counts.get(group) > 1) {
-          each = Math.min(micros, each + gate.traffic().replicatedMicros());
-        }
-      }
-      groups.add(
-          new Group(
-              member.factor() * micros,
-              member.factor() * each,
-              profile.skew(),
-              member.load().instances(),
-              member.least(),
-              member.most()));
+      int count = counts.get(group);
+      NodeLoad load = load(group, counts, batching, group == 0 || count > 1 ? burstGain : 1);
+      int nodes = count * member.load().instances();
+      double calls = group == 0 ? costs.callMicros() : 0;
+      double work = member.load().totalMicros() + calls + nodes * repeatedMicros(group, counts);
+      loads.add(load);
+      totalMicros += marginalFactor(group) * work + nodes * load.batchMicros();
+      pathMicros += load.micros();
+      pods += nodes;
     }
-    return groups;
+    // Little's law: a batch visits each group in turn, and its requests wait for all of it.
+    double latencyMicros =
+        costs.workload().concurrency().isEmpty()
+            ? 0
+            : (pathMicros * batching.requests() + costs.waitMicros()) / batching.inFlight();
+    return new Sizing(
+        bounds,
+        costs.shards(),
+        counts,
+        loads,
+        totalMicros,
+        latencyMicros,
+        batching.inFlight(),
+        pods);
+  }
+
+  private NodeLoad load(int group, List<Integer> counts, Batching batching, double burstGain) {
+    Member member = members.get(group);
+    int count = counts.get(group);
+    double operations =
+        member.load().totalMicros() == 0
+            ? 0
+            : steps(member, count, batching)
+                + costs.connections().operations(group, counts, batching);
+    double logs =
+        costs.profile().dividesFsyncs() ? 0 : Math.min(1, member.load().busiest().logged());
+    double fsyncs = batching.chance(logs / count);
+    double requests = Math.min(batching.requests() * burstGain, batching.inFlight());
+    double work = work(group, count);
+    if (group == 0) {
+      work += Math.min(count, costs.profile().skew()) * costs.callMicros() / count;
+    }
+    work += repeatedMicros(group, counts) * (1 - Math.min(1, costs.profile().skew() / count));
+    for (GateTraffic gate : costs.gates()) {
+      work += gate.from() == group ? gate.broadcastMicros() * (counts.get(gate.to()) - 1) : 0;
+    }
+    MachineProfile prices = costs.profile();
+    double batch = operations * prices.batchMicros() + fsyncs * prices.forceMicros();
+    return new NodeLoad(
+        marginalFactor(group) * work,
+        prices.fixedFactor(member.component()) * batch / requests,
+        operations / requests,
+        fsyncs / requests);
+  }
+
+  private double marginalFactor(int group) {
+    return costs.profile().marginalFactor(members.get(group).component());
+  }
+
+  /** Returns the cost of a node's step for a batch, in socket operations. */
+  private double steps(Member member, int count, Batching batching) {
+    double arrivals = Math.min(1, member.load().busiest().received());
+    double steps = batching.chance(arrivals / count);
+    double shardSteps =
+        Math.ceilDiv(costs.shards(), count) * batching.chance(arrivals / costs.shards());
+    return STEP * steps + member.shardStep() * Math.max(0, shardSteps - steps);
+  }
+
+  /** Returns the work that every partition behind a gate repeats. */
+  private double repeatedMicros(int group, List<Integer> counts) {
+    double micros = 0;
+    for (GateTraffic gate : costs.gates()) {
+      micros += gate.to() == group && counts.get(group) > 1 ? gate.replicatedMicros() : 0;
+    }
+    return Math.min(micros, members.get(group).load().instanceMicros());
   }
 
   /** Returns how much larger batches are because no partitioned part scatters a client's burst. */
-  private double burstGain(List<Integer> counts, double spread) {
+  private double burstGain(List<Integer> counts, Batching batching, double spread) {
     RequestKey weakest = RequestKey.CLIENT;
     int partitions = 1;
     for (int group = 1; group < members.size(); group++) {
@@ -268,83 +303,33 @@ final class NodeGroups {
       }
       partitions = Math.max(partitions, counts.get(group));
     }
-    double burstRequests = profile.outstanding() * spread / clients();
+    double burstRequests =
+        batching.requests() * StrictMath.cbrt(spread * spread) / costs.connections().clients();
     // Partitions beyond the spread are idle, and gain nothing.
     return weakest.batchGain(Math.clamp(Math.min(burstRequests, spread), 1, partitions));
   }
 
-  /**
-   * Returns the load that a router may really have, if each of its batches reaches all its nodes.
-   * HTTP needs a wider margin: more load makes a request cheaper for nodes, but not for routers.
-   */
-  double routerMicrosMax(List<Integer> counts) {
-    Group routers = at(counts).getFirst();
-    double margin = callMicros > 0 ? 1 / ShardCoefficients.ROUTER_LOAD_MAX : 1;
-    double unused =
-        operations(0, counts.getFirst(), counts::get) / Math.max(1, sockets(0, counts)) - 1;
-    return margin * routers.load(counts.getFirst()) + unused * routers.eachMicros();
-  }
-
-  private double clients() {
-    return locality.clients().orElse(CLIENTS);
-  }
-
-  /** Returns whether two groups have fewer peers if the size of one divides that of the other. */
-  boolean areAligned(int group, int other) {
-    return group != other && alignedSockets[group][other] > 0;
-  }
-
-  /**
-   * Returns the ratio of the busiest component's work to the busiest node's, without socket
-   * operations.
-   */
+  /** Returns the work of the busiest component, relative to that of the busiest node. */
   private double spread(List<Integer> counts) {
     double most = 0;
     for (int group = 0; group < members.size(); group++) {
-      most = Math.max(most, members.get(group).load().instanceMicros() / counts.get(group));
+      most = Math.max(most, members.get(group).work().applyAsDouble(counts.get(group)));
     }
-    return most == 0 ? 1 : wholeMicros / most;
+    return most == 0 ? 1 : Math.max(1, costs.wholeMicros() / most);
   }
 
-  /** Returns a node's socket operations for one batch, including the cost of its step. */
-  private double sockets(int group, List<Integer> counts) {
-    double toRouters = 0;
-    double amongNodes = 0;
-    for (int other = 0; other < members.size(); other++) {
-      double unaligned = sockets[group][other] * counts.get(other);
-      if (group == 0 || other == 0) {
-        toRouters += unaligned;
-      } else {
-        amongNodes +=
-            unaligned
-                + alignedSockets[group][other]
-                    * PartitionLocality.peers(counts.get(group), counts.get(other));
-      }
-    }
-    return operations(group, counts.getFirst(), _ -> 0)
-        + amongNodes
-        + used(toRouters, ROUTER_SOCKETS);
+  /** Returns the load that a router may really have, if each of its batches reaches all nodes. */
+  double routerMicrosMax(Sizing sizing) {
+    Batching batching = Batching.of(costs.workload(), costs.profile(), spread(sizing.counts()));
+    double steps = steps(members.getFirst(), sizing.routers(), batching);
+    double usual = steps + costs.connections().operations(0, sizing.counts(), batching);
+    double most = steps + costs.connections().routerOperationsMax(sizing.counts(), batching);
+    NodeLoad router = sizing.loads().getFirst();
+    return router.micros() + (most / Math.max(1, usual) - 1) * router.batchMicros();
   }
 
-  /** Returns how many of some sockets a batch uses. Beyond a few, most are idle in each batch. */
-  private static double used(double sockets, double few) {
-    return Math.min(sockets, few * Math.cbrt(sockets / few));
-  }
-
-  /**
-   * Returns the socket reads and writes of a node for a batch, including the cost of its step.
-   *
-   * @param peers for each group, the number of its partitions with which the node exchanges
-   *     messages
-   */
-  double operations(int group, int routers, IntUnaryOperator peers) {
-    if (members.get(group).load().totalMicros() == 0) {
-      return 0;
-    }
-    double others = STEP + (group == 0 ? 2 * used(clients(), CLIENTS) / routers : 0);
-    for (int other = 0; other < members.size(); other++) {
-      others += sockets[group][other] * peers.applyAsInt(other);
-    }
-    return others;
+  /** Whether more load makes a request cheaper for nodes, but hardly for routers. */
+  boolean hasUncertainRouters() {
+    return costs.callMicros() > 0 || costs.shards() > 1;
   }
 }

@@ -51,10 +51,10 @@ final class PartSplits {
    */
   record Choice(
       SortedMap<String, Step> steps, PartitionLocality locality, Optional<Sizing> sizing) {
-    private boolean isBetterThan(Choice other, GoalBounds bounds) {
+    private boolean isBetterThan(Choice other) {
       return sizing.isPresent()
           && other.sizing.isPresent()
-          && sizing.get().isBetterThan(other.sizing.get(), bounds);
+          && sizing.get().isBetterThan(other.sizing.get());
     }
   }
 
@@ -138,7 +138,7 @@ final class PartSplits {
         SortedMap<String, Way> shared = new TreeMap<>(ways);
         shared.replaceAll((part, way) -> withKeys(part, way, keys).orElse(way));
         Choice next = shared.equals(ways) ? best : choice(shared, flow, loads);
-        best = next.isBetterThan(best, GoalBounds.of(task.goals())) ? next : best;
+        best = next.isBetterThan(best) ? next : best;
       }
     }
     return withSharedKeys(best, flow, loads);
@@ -164,7 +164,7 @@ final class PartSplits {
                 .filter(other -> spread.isEven(part, other.distribution()))
                 .orElse(way));
         Choice next = choice(shared, flow, loads);
-        best = next.isBetterThan(best, GoalBounds.of(task.goals())) ? next : best;
+        best = next.isBetterThan(best) ? next : best;
       }
     }
     return best;
@@ -226,10 +226,9 @@ final class PartSplits {
     PartitionLocality locality =
         PartitionLocality.of(placement, flow, distributions, task.workload());
     NodeGroups nodes =
-        NodeGroups.of(placement, loads, task.profile(), locality)
+        NodeGroups.of(placement, loads, locality, task)
             .within(task.goals(), placement.parts(), steps::containsKey);
-    return new Choice(
-        steps, locality, Sizing.of(nodes, GoalBounds.of(task.goals()), loads.totalMicros()));
+    return new Choice(steps, locality, new Allocator(nodes, GoalBounds.of(task.goals())).best());
   }
 
   private static Refusal hotKey(String part) {

@@ -1,7 +1,7 @@
 package dev.dedalus.planner.search;
 
 import dev.dedalus.analysis.KeyFlow;
-import dev.dedalus.cost.WaterFilling;
+import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
@@ -90,8 +90,8 @@ record PartitionLocality(Set<Hop> aligned, Map<String, RequestKey> bursts, Optio
   /** Returns the number of partitions among which a part's key divides the work. */
   int partitionsMax(String part) {
     return burstsOf(part) == RequestKey.CLIENT
-        ? Math.clamp(clients.orElseThrow() / CLIENTS_PER_PARTITION_MIN, 1, WaterFilling.MOST)
-        : WaterFilling.MOST;
+        ? Math.clamp(clients.orElseThrow() / CLIENTS_PER_PARTITION_MIN, 1, MachineProfile.NODES_MAX)
+        : MachineProfile.NODES_MAX;
   }
 
   /** Returns whether a part has as many partitions as the number of sessions allows. */

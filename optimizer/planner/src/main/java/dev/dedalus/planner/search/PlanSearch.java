@@ -12,6 +12,7 @@ import java.util.Optional;
 
 /** Searches for a plan that meets the goals, or for the reason why none does. */
 final class PlanSearch {
+
   private final PlanningProblem task;
   private final SearchSpace space;
   private final GreedySearch search;
@@ -52,12 +53,9 @@ final class PlanSearch {
 
   private PlanResult search(SearchState first, int fixedSteps) {
     SearchState best = search.from(first, fixedSteps).orElse(first);
-    Sizing sizing = search.size(best).orElseThrow();
-    Plan plan =
-        plan(
-            best,
-            sizing.withSparePods(
-                search.nodes(best), GoalBounds.of(task.goals()), best.loads().totalMicros()));
+    Allocator allocator = search.allocator(best);
+    Sizing sizing = allocator.polished(allocator.withSpareRouters(allocator.best().orElseThrow()));
+    Plan plan = plan(best, sizing);
     return sizing.meets() ? new PlanResult.Planned(plan) : shortfall.throughput(best, plan);
   }
 

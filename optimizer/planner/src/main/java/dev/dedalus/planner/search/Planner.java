@@ -27,6 +27,9 @@ public final class Planner {
   /** The condition of a refusal whose plan would have fewer shards than the stored data. */
   public static final String STORED_SHARDS = "stored-shards";
 
+  /** With few requests in flight, a plan with a smaller predicted gain can be a real loss. */
+  static final double CERTAIN_GAIN = 1.25;
+
   private static final double MICROS_PER_SECOND = 1e6;
 
   private Planner() {}
@@ -70,12 +73,34 @@ public final class Planner {
     PlanResult result =
         new CertifiedSearch(
                 task.dropped(),
-                () -> search(task),
+                () -> atConcurrency(task, search(task)),
                 plan -> CertificateChecker.check(PlanJson.write(plan)))
             .run();
     // Only tests enable assertions. They must not overlook an error that users see as a warning.
     assert task.dropped().errors().isEmpty() : task.dropped().errors();
     return result;
+  }
+
+  /**
+   * Replaces a budget's plan by the unoptimized program if it gains too little at the stated load.
+   */
+  private static PlanResult atConcurrency(PlanningProblem task, PlanResult result) {
+    if (task.workload().concurrency().isEmpty()
+        || GoalBounds.of(task.goals()).hasThroughput()
+        || task.goals().entry() == Goals.Entry.RELAY
+        || !(result instanceof PlanResult.Planned(Plan plan))
+        || plan.steps().isEmpty()) {
+      return result;
+    }
+    Replay required = task.replay(task.goals().requiredSteps());
+    Prediction base = task.predict(required.placement(), plan.routers());
+    double gain =
+        Math.min(
+            plan.predicted().throughputPerSecond() / base.throughputPerSecond(),
+            base.busiestMicros() / plan.predicted().busiestMicros());
+    return gain >= CERTAIN_GAIN
+        ? result
+        : new PlanResult.Planned(task.plan(required, List.of(), plan.routers(), base));
   }
 
   static PlanResult search(PlanningProblem task) {

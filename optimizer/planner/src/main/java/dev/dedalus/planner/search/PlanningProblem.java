@@ -71,7 +71,7 @@ public record PlanningProblem(
         Meter.measure(placement, traffic, cancellation::throwIfCancelled, listener);
     Loads loads =
         Loads.of(measured, profile)
-            .withFactors(placement, profile.factors())
+            .withFactors(placement, profile)
             .withCalls(
                 ClientCallCost.micros(
                     workload.calls(), profile, workload.keyedShare(), measured.router().bytes()));
@@ -83,10 +83,13 @@ public record PlanningProblem(
 
   /** Simulates a placement and predicts its throughput. */
   public Prediction predict(Placement placement, int routers) {
-    GoalBounds bounds = GoalBounds.of(goals);
-    return placement.shards() == 1
-        ? ThroughputPredictor.of(placement, routers, loads(placement), this)
-        : ShardCostModel.measure(this).predict(placement, routers, bounds);
+    return PlanCosts.measure(placement, routers, this).prediction();
+  }
+
+  /** Returns this problem with a number of requests in flight, which leaves its loads the same. */
+  public PlanningProblem withConcurrency(int inFlight) {
+    return new PlanningProblem(
+        program, workload.withConcurrency(inFlight), goals, profile, cancellation, dropped);
   }
 
   /**
@@ -123,7 +126,7 @@ public record PlanningProblem(
         replay,
         refusals,
         routers,
-        ThroughputPredictor.of(replay.placement(), routers, loads, this));
+        PlanCosts.of(replay.placement(), routers, loads, this).prediction());
   }
 
   Plan plan(Replay replay, List<Refusal> refusals, int routers, Prediction predicted) {

@@ -2,6 +2,7 @@ package dev.dedalus.planner.search;
 
 import dev.dedalus.placement.Placement;
 import java.util.Comparator;
+import java.util.stream.IntStream;
 
 /**
  * Ranks a search state by the goals; lower is better. States that meet the goals come first. They
@@ -9,6 +10,7 @@ import java.util.Comparator;
  * The number of steps, and then their text, break ties.
  *
  * @param byPods whether pods count more than load
+ * @param stuck the number of parts that are as busy as the busiest, and cannot be split
  */
 record Score(boolean meets, boolean byPods, double micros, long pods, int stuck, SearchState of)
     implements Comparable<Score> {
@@ -29,13 +31,18 @@ record Score(boolean meets, boolean byPods, double micros, long pods, int stuck,
           .thenComparingInt(score -> score.of().replay().steps().size())
           .thenComparing(score -> score.of().replay().steps().toString());
 
-  static Score of(SearchState structure, Sizing sizing, GoalBounds bounds) {
+  static Score of(SearchState structure, Sizing sizing, NodeGroups nodes) {
+    long stuck =
+        IntStream.range(0, sizing.counts().size())
+            .filter(group -> nodes.most(group) == 1)
+            .filter(group -> sizing.micros(group) >= Sizing.AS_BUSY * sizing.busiestMicros())
+            .count();
     return new Score(
         sizing.meets(),
-        bounds.hasThroughput() && sizing.meets(),
+        sizing.bounds().hasThroughput() && sizing.meets(),
         sizing.micros(),
-        sizing.allocation().pods(),
-        sizing.stuck(),
+        sizing.pods(),
+        (int) stuck,
         structure);
   }
 

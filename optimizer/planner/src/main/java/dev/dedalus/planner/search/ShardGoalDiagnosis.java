@@ -17,13 +17,15 @@ import java.util.Optional;
 
 /** Explains why no sharded plan reaches a throughput goal, by lifting one limit after another. */
 final class ShardGoalDiagnosis {
-  private final ShardCostModel model;
+  private final ShardLoads loads;
+  private final PlanningProblem task;
   private final Goals goals;
   private final GoalBounds bounds;
 
-  ShardGoalDiagnosis(ShardCostModel model, Goals goals) {
-    this.model = model;
-    this.goals = goals;
+  ShardGoalDiagnosis(ShardLoads loads, PlanningProblem task) {
+    this.loads = loads;
+    this.task = task;
+    this.goals = task.goals();
     this.bounds = GoalBounds.of(goals);
   }
 
@@ -40,11 +42,11 @@ final class ShardGoalDiagnosis {
         .orElseGet(() -> beyondAnyPlan(anyRouters.withShards(uncapped), best));
   }
 
-  private Optional<ShardSizing> reaching(Goals relaxed) {
-    return new ShardAllocator(model, relaxed).reaching();
+  private Optional<Sizing> reaching(Goals relaxed) {
+    return new ShardChoice(loads, task, relaxed).reaching();
   }
 
-  private PlanResult.Unreachable exceeded(ShardSizing needed, Plan best) {
+  private PlanResult.Unreachable exceeded(Sizing needed, Plan best) {
     List<String> needs = new ArrayList<>();
     List<String> changes = new ArrayList<>();
     if (needed.pods() > bounds.pods()) {
@@ -74,7 +76,7 @@ final class ShardGoalDiagnosis {
   }
 
   private PlanResult.Unreachable beyondAnyPlan(Goals unlimited, Plan best) {
-    ShardSizing fastest = new ShardAllocator(model, unlimited).best().orElseThrow();
+    Sizing fastest = new ShardChoice(loads, task, unlimited).best().orElseThrow();
     if (goals.disabled().contains(ShardingRewrite.NAME)
         || goals.disabled().contains(ShardPartitioning.NAME)) {
       return UnmetGoalDiagnosis.unreachable(
@@ -84,8 +86,12 @@ final class ShardGoalDiagnosis {
           "allow sharding and shard-partitioning, or set the throughput to " + reachable(best),
           best);
     }
+    if (fastest.isLatencyBound()) {
+      return UnmetGoalDiagnosis.latency(task, fastest, best);
+    }
     int group = fastest.busiestGroup();
-    String node = group == 0 ? "a router" : "a node of " + model.parts().get(group - 1).name();
+    String node =
+        group == 0 ? "a router" : "a node of " + loads.unsharded().parts().get(group - 1).name();
     return UnmetGoalDiagnosis.unreachable(
         goals,
         "throughputPerSecond",

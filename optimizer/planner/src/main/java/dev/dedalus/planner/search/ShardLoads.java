@@ -51,7 +51,7 @@ final class ShardLoads {
         byShard[shard] = new double[roles.size()];
         for (int role = 0; role < roles.size(); role++) {
           byShard[shard][(role + rotation * shard) % roles.size()] =
-              micros(roles.get(role), profile);
+              CostTerm.micros(roles.get(role), profile);
         }
       }
       micros.put(part.name(), byShard);
@@ -90,11 +90,6 @@ final class ShardLoads {
             relation -> relation.kind() == Relation.Kind.SHARD && part.reads(relation.name()));
   }
 
-  private static double micros(NodeWork work, MachineProfile profile) {
-    return CostTerm.micros(work.in(0), profile)
-        - work.forces() * profile.forceMicros() / profile.outstanding();
-  }
-
   /** Returns the unoptimized placement. */
   Placement unsharded() {
     return unsharded;
@@ -105,8 +100,8 @@ final class ShardLoads {
     return first;
   }
 
-  /** Returns the loads of each instance with all its partitions, averaged over many shards. */
-  Loads averaged() {
+  /** Returns the loads of each instance with all its partitions, averaged over some shards. */
+  Loads averaged(int shards) {
     SortedMap<String, PartLoad> parts = new TreeMap<>();
     first
         .parts()
@@ -114,15 +109,12 @@ final class ShardLoads {
             parts.put(
                 name,
                 new PartLoad(
-                    load.busiest(),
-                    busiestNode(name, Shard.COUNT_MAX, 1),
-                    total(name),
-                    load.instances())));
+                    load.busiest(), busiestNode(name, shards, 1), total(name), load.instances())));
     return new Loads(parts, first.router(), first.callMicros(), first.measured(), first.factors());
   }
 
   /** Returns the work of all nodes of a part together. */
-  double total(String part) {
+  private double total(String part) {
     return Arrays.stream(byShard(part)).flatMapToDouble(Arrays::stream).sum() / Shard.COUNT_MAX;
   }
 

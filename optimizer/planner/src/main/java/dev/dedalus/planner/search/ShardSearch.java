@@ -1,6 +1,6 @@
 package dev.dedalus.planner.search;
 
-import static dev.dedalus.planner.search.ShardCoefficients.GAIN_MIN;
+import static dev.dedalus.planner.search.ShardChoice.GAIN_MIN;
 
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Goals;
@@ -18,15 +18,15 @@ import java.util.Optional;
 final class ShardSearch {
   private final PlanningProblem task;
   private final GoalBounds bounds;
-  private final ShardCostModel model;
-  private final Optional<ShardSizing> sizing;
+  private final ShardLoads loads;
+  private final Optional<Sizing> sizing;
 
   /** Simulates the program, which must be shardable. */
   ShardSearch(PlanningProblem task) {
     this.task = task;
     this.bounds = GoalBounds.of(task.goals());
-    this.model = ShardCostModel.measure(task);
-    this.sizing = new ShardAllocator(model, task.goals()).best();
+    this.loads = ShardLoads.measure(task);
+    this.sizing = new ShardChoice(loads, task, task.goals()).best();
   }
 
   /** Whether the program and the goals allow the search to introduce shards. */
@@ -53,14 +53,14 @@ final class ShardSearch {
       return UnmetGoalDiagnosis.pods(task.base());
     }
     Plan plan = plan(sizing.get());
-    return sizing.get().meets(bounds) ? new PlanResult.Planned(plan) : unreachable(plan);
+    return sizing.get().meets() ? new PlanResult.Planned(plan) : unreachable(plan);
   }
 
   /** Returns the result without shards, unless shards gain enough. */
   PlanResult orUnsharded(PlanResult unsharded) {
     // Shards on the pods of the unoptimized program only spread leaders, and cannot be undone.
-    Optional<ShardSizing> partitioned = sizing.filter(ShardSizing::isPartitioned);
-    Optional<Plan> meeting = partitioned.filter(found -> found.meets(bounds)).map(this::plan);
+    Optional<Sizing> partitioned = sizing.filter(Sizing::isPartitioned);
+    Optional<Plan> meeting = partitioned.filter(Sizing::meets).map(this::plan);
     return switch (unsharded) {
       case PlanResult.Planned(Plan other) ->
           new PlanResult.Planned(
@@ -94,14 +94,14 @@ final class ShardSearch {
   }
 
   private PlanResult unreachable(Plan best) {
-    return new ShardGoalDiagnosis(model, task.goals()).throughput(best);
+    return new ShardGoalDiagnosis(loads, task).throughput(best);
   }
 
-  private Plan plan(ShardSizing chosen) {
+  private Plan plan(Sizing chosen) {
     List<Step> steps = new ArrayList<>(List.of(Step.sharding(chosen.shards())));
-    List<Part> parts = model.parts();
+    List<Part> parts = loads.unsharded().parts();
     for (int i = 0; i < parts.size(); i++) {
-      int partitions = chosen.counts().get(i + 1);
+      int partitions = chosen.partitions(i);
       if (partitions > 1) {
         steps.add(Step.shardPartitioning(parts.get(i).name(), partitions));
       }
@@ -109,6 +109,9 @@ final class ShardSearch {
     Replay replay = task.replay(steps);
     int routers = chosen.routers();
     return task.plan(
-        replay, List.of(), routers, model.predict(replay.placement(), routers, bounds));
+        replay,
+        List.of(),
+        routers,
+        PlanCosts.ofShards(replay.placement(), routers, loads, task).prediction());
   }
 }

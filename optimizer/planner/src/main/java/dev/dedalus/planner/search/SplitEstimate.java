@@ -94,7 +94,7 @@ final class SplitEstimate {
       NodeWork own =
           NodeWork.of(received, rule.rule().kind() == Rule.Kind.SEND ? of(rule) : 0, 0)
               .deriving(work.of(rule).times(of(rule)), 0, 0);
-      shares.put(rule.id(), total == 0 ? 0 : CostTerm.micros(own.in(0), profile) / total);
+      shares.put(rule.id(), total == 0 ? 0 : CostTerm.micros(own, profile) / total);
     }
     return shares;
   }
@@ -131,7 +131,7 @@ final class SplitEstimate {
           .forEach(arrivals::add);
     }
     double received = arrivals.stream().mapToDouble(name -> facts.getOrDefault(name, 0.0)).sum();
-    return CostTerm.micros(NodeWork.of(received, sent, 0).deriving(rows, 0, 0).in(0), profile);
+    return CostTerm.micros(NodeWork.of(received, sent, 0).deriving(rows, 0, 0), profile);
   }
 
   private double number(CheckedRule rule) {

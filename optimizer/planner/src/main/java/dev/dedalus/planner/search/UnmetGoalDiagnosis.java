@@ -1,14 +1,11 @@
 package dev.dedalus.planner.search;
 
-import dev.dedalus.cost.WaterFilling.Allocation;
-import dev.dedalus.cost.WaterFilling.Group;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanReader;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.rewrite.Refusal;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -86,11 +83,14 @@ final class UnmetGoalDiagnosis {
   PlanResult.Unreachable throughput(SearchState structure, Plan best) {
     boolean hasBudget = task.goals().maxPods().isPresent() || task.goals().maxCpu().isPresent();
     SearchState roomy = hasBudget ? further(search, structure) : structure;
-    double total = roomy.loads().totalMicros();
-    Optional<Allocation> unlimited = reach(search, roomy);
+    Optional<Sizing> unlimited = reach(search, roomy);
     if (unlimited.isEmpty()) {
-      return unsplittable(structure, search.size(structure).orElseThrow().groups(), best);
+      Sizing fastest = search.size(structure).orElseThrow();
+      return fastest.isLatencyBound()
+          ? latency(task, fastest, best)
+          : unsplittable(structure, fastest, best);
     }
+    double total = unlimited.get().totalMicros();
     if (total > bounds.cpuMicros()) {
       double cores = total / bounds.cpuMicros() * bounds.cores();
       return unreachable(
@@ -109,6 +109,19 @@ final class UnmetGoalDiagnosis {
         best);
   }
 
+  /** Reports that the requests in flight are too few for the throughput goal. */
+  static PlanResult.Unreachable latency(PlanningProblem task, Sizing fastest, Plan best) {
+    return unreachable(
+        task.goals(),
+        "throughputPerSecond",
+        "a request takes about %s ms, and only %s are in flight"
+            .formatted(
+                number(fastest.latencyMicros() * fastest.inFlight() / 1_000),
+                number(fastest.inFlight())),
+        "raise workload.concurrency, or set the throughput to " + reachable(best),
+        best);
+  }
+
   /** Adds the steps that only pay off with more nodes, if the throughput goal needs them. */
   private SearchState further(GreedySearch wider, SearchState structure) {
     return reach(wider, structure).isPresent()
@@ -116,8 +129,8 @@ final class UnmetGoalDiagnosis {
         : wider.from(structure, structure.replay().steps().size()).orElseThrow();
   }
 
-  private Optional<Allocation> reach(GreedySearch wider, SearchState structure) {
-    return Sizing.reach(wider.nodes(structure), bounds.micros());
+  private Optional<Sizing> reach(GreedySearch wider, SearchState structure) {
+    return wider.allocator(structure).reaching();
   }
 
   /** Reports that the limit is the routers or the socket overhead, not an unpartitionable part. */
@@ -125,7 +138,7 @@ final class UnmetGoalDiagnosis {
     int most = task.goals().routersMax();
     GreedySearch wider = withoutBudget(Math.max(most, PlanReader.ROUTERS_MAX));
     return reach(wider, further(wider, structure))
-        .map(enough -> enough.counts().getFirst())
+        .map(Sizing::routers)
         .filter(routers -> routers > most)
         .map(routers ->
             unreachable(
@@ -142,14 +155,14 @@ final class UnmetGoalDiagnosis {
                 best));
   }
 
-  private PlanResult.Unreachable unsplittable(
-      SearchState structure, List<Group> groups, Plan best) {
+  private PlanResult.Unreachable unsplittable(SearchState structure, Sizing sizing, Plan best) {
     int busiest = 0;
     double micros = bounds.micros();
-    for (int i = 1; i < groups.size(); i++) {
-      if (groups.get(i).most() == 1 && groups.get(i).micros() > micros) {
+    NodeGroups nodes = search.allocator(structure).nodes();
+    for (int i = 1; i < sizing.counts().size(); i++) {
+      if (nodes.most(i) == 1 && sizing.micros(i) > micros) {
         busiest = i;
-        micros = groups.get(i).micros();
+        micros = sizing.micros(i);
       }
     }
     if (busiest == 0) {

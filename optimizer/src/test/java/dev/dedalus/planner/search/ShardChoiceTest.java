@@ -11,18 +11,20 @@ import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.plan.Workload;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sizes the library's {@code kv}. The groups are routers, proposers, acceptors and replicas. */
-class ShardAllocatorTest {
+class ShardChoiceTest {
   private static final int PROPOSERS = 1;
   private static final int REPLICAS = 3;
 
-  private static final ShardCostModel KV = model("kv", MachineProfile.SHIPPED);
-  private static final ShardCostModel RAFT = model("raft", MachineProfile.SHIPPED);
+  private static final Model KV = model("kv", MachineProfile.SHIPPED);
+  private static final Model RAFT = model("raft", MachineProfile.SHIPPED);
 
   @ParameterizedTest
   @ValueSource(ints = {10, 12, 16, 20, 24, 32, 48})
@@ -31,18 +33,17 @@ class ShardAllocatorTest {
     for (int shards : ShardBounds.ANY.shardedCounts()) {
       best = Math.min(best, exhaustive(shards, pods));
     }
-    ShardSizing chosen = new ShardAllocator(KV, Aims.pods(pods)).best().orElseThrow();
+    Sizing chosen = best(KV, Aims.pods(pods));
     assertTrue(chosen.pods() <= pods, chosen::toString);
     assertTrue(
-        chosen.busiestMicros() <= ShardCoefficients.LOAD_TOLERANCE * 1.02 * best,
-        chosen + " against " + best);
+        chosen.busiestMicros() <= Sizing.LOAD_TOLERANCE * 1.02 * best, chosen + " against " + best);
   }
 
   /** If one of these plans changes, its speed-up must be measured again. */
   @Test
   void choosesThePlansWhoseSpeedUpsTheReadmeQuotes() {
-    assertEquals(KV.size(4, List.of(2, 2, 2, 4)), best(KV, Aims.pods(24)));
-    assertEquals(KV.size(8, List.of(4, 4, 4, 8)), best(KV, Aims.pods(48)));
+    assertShape(4, List.of(2, 2, 2, 4), best(KV, Aims.pods(24)));
+    assertShape(8, List.of(4, 4, 4, 8), best(KV, Aims.pods(48)));
   }
 
   /**
@@ -50,15 +51,15 @@ class ShardAllocatorTest {
    */
   @Test
   void raftGetsFewShardsAndItsRoutersGetTheSparePods() {
-    assertEquals(RAFT.size(8, List.of(4, 4)), best(RAFT, Aims.pods(16)));
-    assertEquals(RAFT.size(8, List.of(2, 4)), best(RAFT, Aims.pods(14)));
+    assertShape(8, List.of(4, 4), best(RAFT, Aims.pods(16)));
+    assertShape(8, List.of(2, 4), best(RAFT, Aims.pods(14)));
     assertEquals(1, best(RAFT, Aims.withCpu(Aims.pods(16), 16)).routers());
   }
 
   @Test
   void raftsFollowersApplyAsManyCommandsAsItsLeader() {
     List<NodeWork> servers =
-        Objects.requireNonNull(RAFT.ofOneShard().measured().instances().get("server"));
+        Objects.requireNonNull(RAFT.loads().ofOneShard().measured().instances().get("server"));
     assertEquals(servers.getFirst().logged(), servers.getLast().logged(), 0.1);
   }
 
@@ -96,15 +97,17 @@ class ShardAllocatorTest {
   @Test
   void theChoiceStaysTheSameOnceItsShardsAreStored() {
     for (int pods = 9; pods <= 64; pods++) {
-      ShardSizing chosen = best(KV, Aims.pods(pods));
-      assertEquals(
-          chosen, best(KV, Aims.pods(pods).withShards(ShardBounds.atLeast(chosen.shards()))));
+      Sizing chosen = best(KV, Aims.pods(pods));
+      assertShape(
+          chosen.shards(),
+          chosen.counts(),
+          best(KV, Aims.pods(pods).withShards(ShardBounds.atLeast(chosen.shards()))));
     }
   }
 
   @Test
   void takesNoMoreShardsThanAnEvenDivisionNeeds() {
-    ShardSizing chosen = new ShardAllocator(KV, Aims.pods(12)).best().orElseThrow();
+    Sizing chosen = best(KV, Aims.pods(12));
     assertEquals(List.of(1, 1, 1, 2), chosen.counts());
     assertEquals(2, chosen.shards());
   }
@@ -129,22 +132,46 @@ class ShardAllocatorTest {
     assertTrue(replica(64, 1, 16, 4) > replica(64, 1, 4, 4));
   }
 
-  private static ShardCostModel model(String library, MachineProfile profile) {
+  private static Model model(String library, MachineProfile profile) {
     Workload halfReads =
         new Workload(
             List.of(
                 new Workload.RequestLoad("put", 1, 16), new Workload.RequestLoad("get", 1, 16)));
-    return ShardCostModel.measure(
+    PlanningProblem task =
         new PlanningProblem(
-            Programs.library(library), halfReads, Goals.NONE, profile, CancellationToken.NONE));
+            Programs.library(library), halfReads, Goals.NONE, profile, CancellationToken.NONE);
+    return new Model(task, ShardLoads.measure(task));
   }
 
-  private static ShardSizing best(ShardCostModel model, Goals goals) {
-    return new ShardAllocator(model, goals).best().orElseThrow();
+  private static Sizing best(Model model, Goals goals) {
+    return new ShardChoice(model.loads(), model.task(), goals).best().orElseThrow();
+  }
+
+  private static void assertShape(int shards, List<Integer> counts, Sizing sizing) {
+    assertEquals(
+        shards + " shards on " + counts, sizing.shards() + " shards on " + sizing.counts());
+  }
+
+  private record Model(PlanningProblem task, ShardLoads loads, Map<Integer, NodeGroups> byShards) {
+    Model(PlanningProblem task, ShardLoads loads) {
+      this(task, loads, new ConcurrentHashMap<>());
+    }
+
+    private NodeGroups nodes(int shards) {
+      return byShards.computeIfAbsent(shards, _ -> NodeGroups.ofShards(loads, shards, task));
+    }
+
+    Sizing size(int shards, List<Integer> counts) {
+      return nodes(shards).size(counts, GoalBounds.of(Goals.NONE));
+    }
+
+    double work(int group, int shards, int count) {
+      return nodes(shards).work(group, count);
+    }
   }
 
   private static double replica(int shards, int routers, int proposers, int replicas) {
-    return KV.size(shards, List.of(routers, proposers, 1, replicas)).nodeMicros().get(REPLICAS);
+    return KV.size(shards, List.of(routers, proposers, 1, replicas)).micros(REPLICAS);
   }
 
   private static double exhaustive(int shards, int pods) {

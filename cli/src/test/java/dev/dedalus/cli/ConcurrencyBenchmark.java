@@ -1,0 +1,188 @@
+package dev.dedalus.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.cli.bench.Bench;
+import dev.dedalus.cli.bench.BenchOptions;
+import dev.dedalus.cli.bench.BenchReport;
+import dev.dedalus.cli.bench.ReplyCheck;
+import dev.dedalus.cli.bench.RequestMix;
+import dev.dedalus.cli.input.InputReader;
+import dev.dedalus.cli.local.CpuQuotas;
+import dev.dedalus.cli.running.LoadRun;
+import dev.dedalus.cli.running.ThreadedProtocol;
+import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.cost.Loads;
+import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.cost.NodeWork;
+import dev.dedalus.cost.ProfileJson;
+import dev.dedalus.inputs.Inputs;
+import dev.dedalus.load.Targets;
+import dev.dedalus.plan.Goals;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.PlanJson;
+import dev.dedalus.plan.PlanResult;
+import dev.dedalus.plan.Prediction;
+import dev.dedalus.planner.search.CancellationToken;
+import dev.dedalus.planner.search.PlanCosts;
+import dev.dedalus.planner.search.Planner;
+import dev.dedalus.planner.search.PlanningProblem;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Compares predictions with measurements at several numbers of requests in flight, with WALs.
+ * {@code -Dmanifests=FILE,FILE} chooses the programs. The comparison of plans needs root on Linux.
+ */
+class ConcurrencyBenchmark {
+  private static final String MANIFESTS =
+      "../crds/samples/shop.yaml,../optimizer/corpus/hermes.yaml,../optimizer/corpus/ramp.yaml";
+  private static final int ROUNDS = 3;
+  private static final double CORES_MAX = 0.1;
+
+  @TempDir private Path temporary = Path.of("");
+
+  static Stream<String> manifests() {
+    return Stream.of(System.getProperty("manifests", MANIFESTS).split(",", -1));
+  }
+
+  /** The measured cluster is another one than that of the calibration. */
+  @ParameterizedTest
+  @MethodSource("manifests")
+  void aCalibrationPredictsTheBusiestNode(String manifest) throws Exception {
+    Inputs inputs = read(manifest);
+    MachineProfile profile = ProfileJson.read(run("calibrate --output json", manifest));
+    Plan plan = Plan.unestimated(inputs.program(), inputs.workload(), Goals.NONE);
+    var task =
+        new PlanningProblem(
+            plan.program(), plan.workload(), Goals.NONE, profile, CancellationToken.NONE);
+    Loads loads = task.loads(plan.placement());
+    StringBuilder row = new StringBuilder("| " + inputs.name());
+    List<Double> ratios = new ArrayList<>();
+    try (ThreadedProtocol protocol = ThreadedProtocol.start(plan)) {
+      RequestMix mix = LoadRun.mix(inputs);
+      LoadRun.prepare(
+          protocol.target(), mix, new Terminal(System.out, System.err, false, "dedalus"));
+      BenchReport warm =
+          Bench.run(
+              protocol.target(),
+              options(inputs, 300).settling(Duration.ofSeconds(50)),
+              mix,
+              (_, _) -> {});
+      for (int concurrency : List.of(2_000, 300, 64, 16)) {
+        Prediction predicted =
+            PlanCosts.of(plan.placement(), 1, loads, task.withConcurrency(concurrency))
+                .prediction();
+        double[] rounds = new double[ROUNDS];
+        for (int round = 0; round < ROUNDS; round++) {
+          BenchOptions options = options(inputs, concurrency).withSeed(concurrency + round);
+          BenchReport report = Bench.run(protocol.target(), options, mix, (_, _) -> {});
+          rounds[round] = report.busiest().orElseThrow().cpuMicrosPerRequest();
+        }
+        Arrays.sort(rounds);
+        ratios.add(predicted.busiestMicros() / rounds[ROUNDS / 2]);
+        row.append(String.format(Locale.ROOT, " | %.2f", ratios.getLast()));
+      }
+      double messages = sent(loads) / sent(warm);
+      System.err.printf(Locale.ROOT, "%s | %.2f |%n", row, messages);
+      Targets.check(
+          ratios.stream().allMatch(ratio -> Math.abs(ratio - 1) <= 0.3)
+              && Math.abs(messages - 1) <= 0.1,
+          row + " | " + messages);
+    }
+  }
+
+  private static double sent(Loads loads) {
+    return loads.measured().instances().values().stream()
+        .flatMap(List::stream)
+        .mapToDouble(NodeWork::sent)
+        .sum();
+  }
+
+  private static double sent(BenchReport report) {
+    return report.nodes().stream()
+        .filter(node -> !node.component().equals(Prediction.ROUTER))
+        .mapToDouble(node -> node.work().sent())
+        .sum();
+  }
+
+  private static BenchOptions options(Inputs inputs, int concurrency) {
+    return BenchOptions.of(
+            inputs.name(),
+            "base",
+            concurrency,
+            BenchOptions.connectionsFor(inputs.workload(), concurrency))
+        .lasting(Duration.ofMillis(500), Duration.ofMillis(1_500))
+        .checking(ReplyCheck.DECLARED);
+  }
+
+  static Stream<Arguments> loads() {
+    return manifests().flatMap(file -> Stream.of(arguments(file, 16), arguments(file, 300)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("loads")
+  void aPlanIsNoSlowerAtItsConcurrency(String manifest, int concurrency) throws Exception {
+    Inputs read = read(manifest);
+    PlanResult result =
+        Planner.plan(read.program(), read.workload().withConcurrency(concurrency), read.goals());
+    Plan plan = assertInstanceOf(PlanResult.Planned.class, result).plan();
+    if (plan.steps().isEmpty()) {
+      System.err.printf(Locale.ROOT, "| %s | %d | unoptimized |%n", read.name(), concurrency);
+      return;
+    }
+    Path file = Files.writeString(temporary.resolve("plan.json"), PlanJson.write(plan));
+    int pods = plan.predicted().pods() + Planner.base(plan).predicted().pods();
+    double cores =
+        Math.min(
+            CORES_MAX,
+            CpuQuotas.coresMax(pods + pods / 7, Runtime.getRuntime().availableProcessors()));
+    String command =
+        "bench --compare --threads --warmup 1 --seconds 4 --output json --rounds "
+            + ROUNDS
+            + " --machine "
+            + cores;
+    JsonNode report = new ObjectMapper().readTree(run(command, file.toString()));
+    double measured = report.path("throughputRatio").asDouble();
+    double predicted = report.path("predictedRatio").asDouble();
+    String row =
+        String.format(
+            Locale.ROOT,
+            "| %s | %d | %d | %.2f | %.2f |",
+            read.name(),
+            concurrency,
+            plan.predicted().pods(),
+            measured,
+            predicted);
+    System.err.println(row);
+    Targets.check(measured >= 0.9 && Math.abs(predicted / measured - 1) <= 0.35, row);
+  }
+
+  private static Inputs read(String manifest) throws Exception {
+    return InputReader.read(Path.of(manifest), Map.of()).inputs().orElseThrow();
+  }
+
+  private static String run(String command, String file) {
+    Outcome outcome =
+        Outcome.of(
+            Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(file))
+                .toArray(String[]::new));
+    assertEquals(0, outcome.status(), outcome.errors());
+    return outcome.out();
+  }
+}
