@@ -1,20 +1,14 @@
 package dev.dedalus.cost;
 
 import dev.dedalus.cost.SimulatedClients.Sent;
-import dev.dedalus.courier.Courier;
-import dev.dedalus.courier.NodeSpace;
-import dev.dedalus.courier.ServerLinks;
-import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepLimits;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.contract.RouterProtocol;
-import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.simulation.Call;
+import dev.dedalus.simulation.SimulatedCourier;
 import dev.dedalus.simulation.network.Cardinalities;
 import dev.dedalus.simulation.network.NetworkListener;
-import dev.dedalus.simulation.network.ShardedNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +54,7 @@ final class TrafficRun {
   private final SimulationBudget budget;
   private final HealthyCluster cluster;
   private final SimulatedClients clients;
-  private final Optional<Courier> courier;
+  private final Optional<SimulatedCourier> courier;
   private final List<Call> counted = new ArrayList<>();
   private long courierMillis;
   private boolean inBackground;
@@ -91,18 +85,7 @@ final class TrafficRun {
               budget.check();
             });
     this.clients = new SimulatedClients(program, traffic, cluster.execution.history(), budget);
-    ServerLinks links = ShardedNetwork.links(program, cluster.execution.network().networks()::get);
-    this.courier =
-        Optional.of(ServiceContract.of(program))
-            .filter(ServiceContract::needsCourier)
-            .map(contract ->
-                new Courier(
-                    contract,
-                    1,
-                    Courier.Rank.ONLY,
-                    links,
-                    NodeSpace.UNLIMITED,
-                    () -> courierMillis));
+    this.courier = SimulatedCourier.of(program, cluster.execution, () -> courierMillis);
   }
 
   /**
@@ -207,17 +190,11 @@ final class TrafficRun {
     }
   }
 
-  private void deliverMessages(Courier router) {
+  private void deliverMessages(SimulatedCourier router) {
     courierMillis += 1_000;
     inBackground = true;
     budget.beginBackground();
     for (int round = 0; round < COURIER_ROUNDS && cluster.isQuiet(); round++) {
-      for (ShardedNetwork.Notice notice : cluster.execution.network().takeNotices()) {
-        Message reply = notice.reply();
-        if (RouterProtocol.isReply(reply.relation())) {
-          router.received(0, RouterProtocol.read(router.contract(), reply.relation(), reply.row()));
-        }
-      }
       router.advance();
       cluster.drain();
     }

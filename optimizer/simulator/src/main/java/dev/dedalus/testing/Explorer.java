@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -89,8 +90,7 @@ public final class Explorer {
 
   /**
    * Runs a short search for tools, whose runs all start afresh, and does not shrink a failure. Half
-   * of the runs of a sharded program only split it under load. The result depends only on the
-   * arguments.
+   * of the runs have no fault but a migration under load. The result depends only on the arguments.
    *
    * @param stepsMax the number of steps after which no further run starts
    * @param isKnown whether a failure of a check, by its name, lets the search continue
@@ -107,8 +107,8 @@ public final class Explorer {
     for (long steps = 0; steps < stepsMax; ) {
       beforeRun.run();
       TestRun.Outcome outcome =
-          setup.shardsMax > 1 && random.nextBoolean()
-              ? splitUnderLoad(setup, random)
+          random.nextBoolean()
+              ? migrateUnderLoad(setup, random)
               : execute(setup, fresh(setup, random), FaultMix.Scope.STANDARD);
       Optional<Violation> violation = outcome.violation().filter(one -> !isKnown.test(one.check()));
       if (violation.isPresent()) {
@@ -119,7 +119,8 @@ public final class Explorer {
     return Optional.empty();
   }
 
-  private static TestRun.Outcome splitUnderLoad(TestSetup setup, SplittableRandom random) {
+  /** A migration restarts all nodes from their durable rows at once, and can split a shard. */
+  private static TestRun.Outcome migrateUnderLoad(TestSetup setup, SplittableRandom random) {
     int events = 1 + random.nextInt(events(setup, 1, random.nextInt(LENGTH_CLASSES - 2)));
     return TestRun.run(
         setup,
@@ -127,7 +128,12 @@ public final class Explorer {
         Narration.NONE,
         run -> {
           new RandomScheduler(run, FaultMix.Scope.NONE, random.split()).run(events);
-          run.apply(new Action.Split());
+          if (setup.shardsMax > 1) {
+            run.apply(new Action.Split());
+          } else {
+            IntStream.range(0, setup.nodes.size())
+                .forEach(node -> run.apply(new Action.NodeEvent(Action.NodeChange.CRASH, node)));
+          }
           run.finish(FairScheduler.STEPS_MAX);
         });
   }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Finds edits that would let a program scale, and offers the best of those that pass their checks.
@@ -74,7 +75,13 @@ public final class Adviser {
       Plan plan, ProgramTexts texts, MachineProfile profile, CancellationToken cancellation) {
     TimeLimit limit = TimeLimit.of(BRIEF, System::nanoTime, cancellation);
     try {
-      return tune(fastest(plan, profile, limit.total()), texts, profile, limit, _ -> {});
+      Plan fastest = fastest(plan, profile, limit.total());
+      // The checks of a service would take all the time, and its only edit is proved.
+      Function<CandidateEdit, EditTester.Result> tester =
+          plan.program().service().isPresent()
+              ? EditTester::untested
+              : new EditTester(plan.program(), limit.total())::test;
+      return tune(fastest, texts, profile, limit, tester, _ -> {});
     } catch (PlanningStoppedException late) {
       return new Adviser(plan, texts, profile).result(false);
     }
@@ -93,10 +100,22 @@ public final class Adviser {
       MachineProfile profile,
       TimeLimit limit,
       Consumer<String> progress) {
+    return tune(
+        plan, texts, profile, limit, new EditTester(plan.program(), limit.total())::test, progress);
+  }
+
+  private static Tuning tune(
+      Plan plan,
+      ProgramTexts texts,
+      MachineProfile profile,
+      TimeLimit limit,
+      Function<CandidateEdit, EditTester.Result> tester,
+      Consumer<String> progress) {
     Adviser adviser = new Adviser(plan, texts, profile);
     EditSearch search = new EditSearch(profile, limit.exploring(), progress);
     boolean explored = finishes(() -> search.run(adviser.original, adviser.plan));
-    boolean checked = finishes(() -> adviser.check(search.ranked(), limit.total(), progress));
+    boolean checked =
+        finishes(() -> adviser.check(search.ranked(), tester, limit.total(), progress));
     return adviser.result(explored && checked);
   }
 
@@ -154,8 +173,10 @@ public final class Adviser {
   }
 
   private void check(
-      List<Planned> ranked, CancellationToken cancellation, Consumer<String> progress) {
-    EditTester tester = new EditTester(plan.program(), cancellation);
+      List<Planned> ranked,
+      Function<CandidateEdit, EditTester.Result> tester,
+      CancellationToken cancellation,
+      Consumer<String> progress) {
     int checks = 0;
     for (Planned candidate :
         ranked.stream().sorted(Comparator.comparing(one -> one.edit().isClaim())).toList()) {
@@ -171,7 +192,7 @@ public final class Adviser {
       checks++;
       cancellation.throwIfCancelled();
       progress.accept("checking: " + edit.summary());
-      switch (tester.test(edit)) {
+      switch (tester.apply(edit)) {
         case EditTester.Failed(String reason) ->
             rejected.put(edit, new Tuning.Rejected(edit.summary(), reason));
         case EditTester.Passed(Advice.Effects effects) -> offer(candidate, speed, effects);

@@ -11,6 +11,7 @@ import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.testing.Explorer;
+import dev.dedalus.testing.service.GeneratedTest;
 import dev.dedalus.value.Value;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Searches an edited program for a failure under crashes, lost messages and splits that its
+ * Searches an edited program for a failure under crashes, lost messages and migrations that its
  * original does not have.
  */
 final class EditFaultSearch {
@@ -126,9 +127,13 @@ final class EditFaultSearch {
   }
 
   /**
-   * Returns a test that only requires replies after the faults. No written test can have its name.
+   * Returns the generated test of a service, or else a test that only requires replies after the
+   * faults.
    */
   private TestCase generated(CheckedProgram program) {
+    if (program.service().isPresent()) {
+      return new TestCase(program, GeneratedTest.addedTo(program, List.of()).getFirst());
+    }
     ScriptEvent clients =
         new ScriptEvent(
             OptionalInt.empty(), new ScriptEvent.Clients(2, 3, true, templates), Span.NONE);

@@ -167,7 +167,7 @@ final class EditSearch {
    */
   private static List<String> bottlenecks(Plan plan) {
     Map<String, Double> loads = plan.predicted().loadMicrosPerRequest();
-    double most = loads.getOrDefault(plan.predicted().busiest(), 0.0);
+    double most = plan.predicted().busiestMicros();
     return plan.placement().parts().stream()
         .filter(part ->
             part.partitions() == 1 && GAIN_MIN * loads.getOrDefault(part.name(), 0.0) >= most)

@@ -40,14 +40,16 @@ final class EditTester {
     this.faultSearch = new EditFaultSearch(original, cancellation);
   }
 
+  /** Returns only what is known of an edit without a run. */
+  static Passed untested(CandidateEdit edit) {
+    List<String> notes =
+        edit.changes().stream().flatMap(change -> change.notes().stream()).toList();
+    return new Passed(new Advice.Effects(edit.differences(), List.of(), notes));
+  }
+
   Result test(CandidateEdit edit) {
     List<String> differences = new ArrayList<>(edit.differences());
-    List<String> notes = new ArrayList<>();
-    edit.changes().forEach(change -> notes.addAll(change.notes()));
-    if (original.service().isPresent()) {
-      // The only edit of a service is a proved `sharded by`.
-      return new Passed(new Advice.Effects(differences, List.of(), notes));
-    }
+    List<String> notes = new ArrayList<>(untested(edit).effects().notes());
     List<String> passing = new ArrayList<>();
     for (TestCase test : TestCase.of(edit.program())) {
       if (passes(test)) {

@@ -11,6 +11,7 @@ import dev.dedalus.simulation.Call;
 import dev.dedalus.simulation.Execution;
 import dev.dedalus.simulation.History;
 import dev.dedalus.simulation.ReplyValues;
+import dev.dedalus.simulation.SimulatedCourier;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -42,6 +43,7 @@ final class ClientRun {
   private final CheckedProgram program;
   private final LockstepScheduler scheduler;
   private final Execution execution;
+  private final Optional<SimulatedCourier> courier;
   private final Map<Integer, Fact> requests = new TreeMap<>();
   private final List<Map<Integer, Fact>> replies = new ArrayList<>();
 
@@ -53,6 +55,7 @@ final class ClientRun {
     this.program = simulator.program();
     this.scheduler = new LockstepScheduler(simulator, schedule);
     this.execution = scheduler.execution();
+    this.courier = SimulatedCourier.of(program, execution, execution::nowMillis);
   }
 
   static Outcome run(Simulator simulator, Workload workload, Schedule schedule) {
@@ -182,6 +185,7 @@ final class ClientRun {
   private void await(long limitMillis, BooleanSupplier done) {
     while (execution.nowMillis() < limitMillis && !done.getAsBoolean()) {
       scheduler.advance(limitMillis);
+      courier.ifPresent(SimulatedCourier::advance);
       recordReplies();
     }
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *   <li>The requests and replies must be the same.
  *   <li>The {@link KeyDataflow} must show no shared data that the edit separates.
  *   <li>In a {@link Trial}, some run of the original must match each run of the edited program.
- *   <li>A new {@code sharded by} must also pass the splits of {@link KeyIndependence}.
+ *   <li>A new, unproved {@code sharded by} must also pass the splits of {@link KeyIndependence}.
  * </ol>
  *
  * <p>All limits are counts and all seeds are fixed, so a verdict depends only on the two programs.
@@ -55,9 +55,6 @@ public final class EditComparison {
    */
   public Verdict compare(CheckedProgram edited) {
     cancellation.throwIfCancelled();
-    if (original.service().isPresent() || edited.service().isPresent()) {
-      return ServiceEdits.judge(original, edited);
-    }
     Optional<String> broken = changedInterface(edited).or(() -> dataflow.separatedBy(edited));
     if (broken.isPresent()) {
       return new Verdict.Broken(broken.get(), List.of());
@@ -67,6 +64,7 @@ public final class EditComparison {
     }
     Verdict verdict = new Trial(simulator, searches(edited)).run();
     if (verdict instanceof Verdict.NoDifference
+        && edited.service().isEmpty()
         && edited.sharding().isDeclared()
         && !edited.sharding().requests().equals(original.sharding().requests())
         && KeyIndependence.check(edited, SPLIT_STEPS_MAX)

@@ -44,7 +44,9 @@ final class Trial {
       if (found.isPresent() && found.get() instanceof Verdict.Broken) {
         return found.get();
       } else if (workload.reusesId()) {
-        withReusedId = withReusedId.or(() -> found);
+        // A service refuses a reused id, but only within a shard, as its edit says.
+        withReusedId =
+            withReusedId.or(() -> found).filter(_ -> original.program().service().isEmpty());
       } else {
         difference = difference.or(() -> found);
       }

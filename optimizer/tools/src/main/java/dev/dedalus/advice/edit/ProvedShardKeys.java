@@ -22,10 +22,17 @@ final class ProvedShardKeys {
         sharded(start.source().declarations(), keys),
         new Change(
             "declare " + keys.clauses(),
-            List.of(),
+            readsRevision(service) ? List.of("Two keys can get the same `revision`.") : List.of(),
             List.of(
                 "It is proved that every request uses only the rows of its"
-                    + " own key. Each shard has its own `now` and `revision`.")));
+                    + " own key. Each shard has its own `now` and `revision`, and detects only its own reused ids.")));
+  }
+
+  private static boolean readsRevision(ReplicatedService service) {
+    return service.written().declarations(Declaration.Component.class).stream()
+        .flatMap(component -> component.statements(Declaration.RuleStatement.class).stream())
+        .flatMap(statement -> statement.rule().literals().stream())
+        .anyMatch(literal -> literal.relation().equals("revision"));
   }
 
   private static List<Declaration> sharded(

@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.dedalus.advice.compare.Verdict.Broken;
 import dev.dedalus.advice.compare.Verdict.Differs;
 import dev.dedalus.advice.compare.Verdict.Inconclusive;
-import dev.dedalus.advice.compare.Verdict.NoDifference;
 import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.planner.search.PlanningStoppedException;
 import dev.dedalus.semantics.CheckedProgram;
@@ -112,32 +111,5 @@ class EditComparisonTest {
     CheckedProgram program = Tested.program(NUMBERS);
     EditComparison comparison = new EditComparison(program, () -> ++polls[0] > 5);
     assertThrows(PlanningStoppedException.class, () -> comparison.compare(program));
-  }
-
-  @Test
-  void onlyTheShardsOfAServiceAreJudged() {
-    String service =
-        """
-        program echo;
-        request ask(key: string) -> told;
-        reply told(n: int);
-        service server survives 1 {
-          table asked(key: string);
-          asked{key} :+ ask{key}.
-          told{n} :~ ask{}, n = 1.
-        }
-        """;
-    String revisions = edit(service, "n = 1", "revision(n)");
-    expect(
-        NoDifference.class,
-        "analysis",
-        service,
-        edit(service, "string)", "string) sharded by key"));
-    expect(
-        Differs.class,
-        "`revision`",
-        revisions,
-        edit(revisions, "string)", "string) sharded by key"));
-    expect(Inconclusive.class, "replicated", service, revisions);
   }
 }

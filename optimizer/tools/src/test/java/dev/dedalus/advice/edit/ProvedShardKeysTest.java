@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.advice.Advice;
 import dev.dedalus.advice.Adviser;
 import dev.dedalus.advice.TimeLimit;
+import dev.dedalus.advice.compare.EditComparison;
+import dev.dedalus.advice.compare.Verdict;
 import dev.dedalus.advice.source.ProgramTexts;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.plan.Goals;
@@ -16,6 +19,7 @@ import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.planner.explain.ExplainedPlan;
 import dev.dedalus.planner.explain.ExplanationText;
+import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.planner.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.testing.Tested;
@@ -41,19 +45,42 @@ class ProvedShardKeysTest {
 
   @Test
   @Tag("slow-tune")
+  void theComparisonFindsAnotherReplyOfAService() {
+    String service =
+        """
+        program echo;
+        request ask(key: string) -> told;
+        reply told(n: int);
+        service server survives 1 {
+          table asked(key: string);
+          asked{key} :+ ask{key}.
+          told{n: 1} :~ ask{key}, asked{key}.
+          told{n: 0} :~ ask{key}, !asked{key}.
+        }
+        """;
+    EditComparison comparison = new EditComparison(Tested.program(service), CancellationToken.NONE);
+    assertInstanceOf(
+        Verdict.Differs.class, comparison.compare(Tested.program(service.replace("n: 1", "n: 0"))));
+  }
+
+  @Test
+  @Tag("slow-tune")
   void anUnshardedServiceGetsTheClausesAndNoRefusals() {
     Plan plan = plan(UNSHARDED, 8);
     assertEquals(List.of(), plan.refusals());
-    assertEquals(
-        1,
+    List<Advice> advice =
         Adviser.tune(
                 plan,
                 ProgramTexts.of(plan.program()),
                 MachineProfile.SHIPPED,
                 TimeLimit.NONE,
                 _ -> {})
-            .advice()
-            .size());
+            .advice();
+    assertEquals(1, advice.size());
+    assertEquals(List.of(), advice.getFirst().effects().differences());
+    assertTrue(
+        advice.getFirst().effects().notes().toString().contains("found no difference"),
+        advice::toString);
     String text = ExplanationText.of(ExplainedPlan.of(plan));
     assertTrue(text.contains("The keys are provably independent"), text);
     assertTrue(text.contains("raft::append_entries"), text);
