@@ -281,7 +281,7 @@ public final class LimitDiagnosis {
 
   /** The gain from which the planner would choose another plan without shards. */
   private double gainMin() {
-    return plan.workload().concurrency().isPresent() && plan.steps().isEmpty()
+    return (plan.workload().concurrency().isPresent() && plan.steps().isEmpty())
         ? Planner.CERTAIN_GAIN
         : LOAD_TOLERANCE;
   }

@@ -123,7 +123,7 @@ public record Sizing(
     if (meets() != other.meets()) {
       return meets();
     }
-    return meets() && bounds.hasThroughput() && pods != other.pods
+    return (meets() && bounds.hasThroughput() && pods != other.pods)
         ? pods < other.pods
         : micros() * NOTICEABLY_MORE < other.micros();
   }
