@@ -313,8 +313,11 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  private static double predicted(Plan plan) {
-    return plan.predicted().throughputPerSecond();
+  /** Under small quotas, the waits for the network and the disk limit no throughput. */
+  private double predicted(Plan plan) {
+    return machine.isPresent()
+        ? 1 / plan.predicted().busiestMicros()
+        : plan.predicted().throughputPerSecond();
   }
 
   private BenchedProtocol start(Plan plan) throws CommandException {

@@ -1,4 +1,11 @@
 package dev.dedalus.cli;
+import dev.dedalus.cost.Traffic;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.simulation.network.NetworkListener;
+import dev.dedalus.cost.Meter;
+import dev.dedalus.evaluate.Message;
+import dev.dedalus.value.Fact;
+import java.util.Collections;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -81,7 +88,7 @@ class ConcurrencyBenchmark {
       BenchReport warm =
           Bench.run(
               protocol.target(),
-              options(inputs, 300).settling(Duration.ofSeconds(50)),
+              options(inputs, 300).settling(Duration.ofSeconds(30)),
               mix,
               (_, _) -> {});
       for (int concurrency : List.of(2_000, 300, 64, 16)) {
@@ -98,7 +105,7 @@ class ConcurrencyBenchmark {
         ratios.add(predicted.busiestMicros() / rounds[ROUNDS / 2]);
         row.append(String.format(Locale.ROOT, " | %.2f", ratios.getLast()));
       }
-      double messages = sent(loads) / sent(warm);
+      double messages = sent(loads) * remoteShare(plan) / sent(warm);
       System.err.printf(Locale.ROOT, "%s | %.2f |%n", row, messages);
       Targets.check(
           ratios.stream().allMatch(ratio -> Math.abs(ratio - 1) <= 0.3)
@@ -112,6 +119,25 @@ class ConcurrencyBenchmark {
         .flatMap(List::stream)
         .mapToDouble(NodeWork::sent)
         .sum();
+  }
+
+  /** The metrics of a node leave out its messages to itself. */
+  private static double remoteShare(Plan plan) {
+    List<Boolean> areRemote = new ArrayList<>();
+    NetworkListener listener =
+        new NetworkListener() {
+          @Override
+          public void stepped(PhysicalNode node, List<Fact> arrivals, List<Message> sends) {
+            sends.forEach(sent -> areRemote.add(!sent.location().equals(node.logical())));
+          }
+
+          @Override
+          public void lost(Message message) {
+            throw new AssertionError("a healthy cluster has lost " + message);
+          }
+        };
+    var _ = Meter.measure(plan.placement(), Traffic.of(plan.workload()), () -> {}, listener);
+    return (double) Collections.frequency(areRemote, true) / areRemote.size();
   }
 
   private static double sent(BenchReport report) {
@@ -153,7 +179,7 @@ class ConcurrencyBenchmark {
             CORES_MAX,
             CpuQuotas.coresMax(pods + pods / 7, Runtime.getRuntime().availableProcessors()));
     String command =
-        "bench --compare --threads --warmup 1 --seconds 4 --output json --rounds "
+        "bench --compare --threads --warmup 1 --warmup-max 15 --seconds 3 --output json --rounds "
             + ROUNDS
             + " --machine "
             + cores;

@@ -37,13 +37,16 @@ import java.util.stream.Collectors;
  */
 public final class ProgramCalibration {
 
-  /** The numbers of requests in flight. The code for large batches is compiled last. */
-  private static final List<Integer> CONCURRENCIES = List.of(16, 64, 300, 2_000);
+  /** The numbers of requests in flight. */
+  private static final List<Integer> CONCURRENCIES = List.of(2_000, 300, 64, 16);
 
   private static final int WARMUP_CONCURRENCY = 100;
 
   /** A cost that the measurements cannot separate from the other one still counts a little. */
   private static final double FACTOR_MIN = 0.1;
+
+  /** Requests that are refused or fail, as at a full quota, cost other work than the planned. */
+  private static final double REPLIED_SHARE_MIN = 0.95;
 
   private final PlanningProblem task;
   private final Plan plan;
@@ -92,7 +95,7 @@ public final class ProgramCalibration {
   /**
    * Loads the running plan, whose setup is complete.
    *
-   * @return the first report of a run that has lost requests or connections, if there is one
+   * @return the first report of a run with too many unanswered requests or a broken connection
    */
   public Optional<BenchReport> measure(
       BenchTarget target, RequestMix mix, Times times, Consumer<String> progress) {
@@ -102,7 +105,7 @@ public final class ProgramCalibration {
             .settling(times.warmupMax());
     progress.accept("warming up");
     BenchReport report = Bench.run(target, warmup, mix, (_, _) -> {});
-    for (int concurrency : CONCURRENCIES.reversed()) {
+    for (int concurrency : CONCURRENCIES) {
       if (isFaulty(report)) {
         break;
       }
@@ -115,7 +118,10 @@ public final class ProgramCalibration {
   }
 
   private static boolean isFaulty(BenchReport report) {
-    return !report.broken().isEmpty() || !report.isSound() || report.requests().replied() == 0;
+    BenchReport.Requests requests = report.requests();
+    return !report.broken().isEmpty()
+        || !report.isSound()
+        || requests.replied() <= REPLIED_SHARE_MIN * requests.sent();
   }
 
   private BenchOptions options(int concurrency) {

@@ -144,7 +144,7 @@ public final class LoadRun {
             requests.firstFailure().isEmpty() ? report.broken() : requests.firstFailure();
         throw CommandException.failed(
             ("only %d of the %d %s requests of the setup got a reply (%d refused, %d"
-                    + " lost, %d failed%s); lower their count in workload.setup")
+                    + " lost, %d failed%s); correct workload.setup or workload.fields")
                 .formatted(
                     requests.replied(),
                     setup.count(),

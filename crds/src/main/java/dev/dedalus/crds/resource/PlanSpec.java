@@ -231,6 +231,7 @@ public record PlanSpec(
       copy.routers = sizing.routers();
       copy.routerLoadMicrosPerRequest = sizing.routerLoadMicrosPerRequest();
       copy.predicted = sizing.predicted();
+copy.transport = sizing.transport();
       return copy.build();
     }
 
@@ -244,6 +245,7 @@ public record PlanSpec(
       PlannedObjects objects = objects();
       @Nullable Boolean keepsPartNames = keepsPartNames();
       @Nullable Map<String, Double> targetCores = targetCores();
+@Nullable String transport = transport();
 
       PlanContent build() {
         return new PlanContent(
@@ -307,7 +309,13 @@ public record PlanSpec(
                   + " `spec.plan.nodeImage` applies.")
           @Nullable
           @Size(max = 1024)
-          String nodeImage) {
+          String nodeImage,
+      @JsonPropertyDescription(
+              "The transport of the clients for which the plan is currently sized. The field is"
+                  + " absent for `Binary`.")
+          @Nullable
+          @Size(max = 16)
+          String transport) {
     @SuppressWarnings("NullAway") // what a document leaves out is null
     public Sizing {
       loadMicrosPerRequest =
@@ -325,13 +333,13 @@ public record PlanSpec(
           plan.routerLoadMicrosPerRequest(),
           loads,
           plan.predicted(),
-          plan.nodeImage());
+          plan.nodeImage(), plan.transport());
     }
 
     /** The same with another image. */
     public Sizing withNodeImage(String image) {
       return new Sizing(
-          routers, routerLoadMicrosPerRequest, loadMicrosPerRequest, predicted, image);
+          routers, routerLoadMicrosPerRequest, loadMicrosPerRequest, predicted, image, transport);
     }
   }
 

@@ -44,7 +44,7 @@ record PlanRemarks(
     return Optional.ofNullable(valid.spec().goals().throughput())
         .filter(goal -> promised < goal)
         .map(_ ->
-            ("it is as fast as the previous plan, but is predicted to serve only %d requests/s of"
+            ("it is predicted to serve only %d requests/s of"
                     + " spec.goals.throughput; kubectl dedalus explain %s -n %s names the limit")
                 .formatted(
                     (long) promised, protocol.getName(), protocol.getNamespace().orElseThrow()));

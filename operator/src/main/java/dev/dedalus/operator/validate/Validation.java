@@ -68,7 +68,7 @@ public final class Validation {
     boolean keepsBinary =
         ManifestWorkload.hasDefaultTransport(manifest.protocol().spec())
             && stored
-                .map(plan -> plan.getSpec().plan().transport() == null)
+                .map(plan -> plan.getSpec().current().transport() == null)
                 .orElse(revision.equals(LibraryRevision.FIRST));
     CheckRequest request =
         new CheckRequest(resource.manifestText(), configMap, revision, false, keepsBinary);

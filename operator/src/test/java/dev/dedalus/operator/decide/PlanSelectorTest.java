@@ -96,6 +96,16 @@ class PlanSelectorTest {
   }
 
   @Test
+  void aPlanThatIsSizedForAnotherTransportRecordsIt() {
+    InMemoryProtocol protocol =
+        edited(VOTING + ", workload: {transport: Binary}", VOTING + ", workload: {transport: Http}");
+    keepsRunningPlan(protocol, Verdict.Running.class);
+    assertEquals("Http", protocol.deploy().plan().getSpec().current().transport());
+    protocol.edit(manifest(VOTING + ", workload: {}"));
+    assertEquals("Http", protocol.deploy().plan().getSpec().current().transport());
+  }
+
+  @Test
   void moreRoutersAreAppliedInPlace() {
     InMemoryProtocol protocol = edited(VOTING, VOTING + ", access: {routers: {min: 2}}");
     keepsRunningPlan(protocol, Verdict.Running.class);

@@ -50,7 +50,7 @@ class SuccessorTest {
                 .getStatus()
                 .withActivePlan(migrate.to().getMetadata().getName()));
     String remark = assertInstanceOf(Verdict.Running.class, protocol.decide().verdict()).remark();
-    assertTrue(remark.contains("as fast as the previous plan"), remark);
+    assertTrue(remark.contains("is predicted to serve only"), remark);
   }
 
   @Test

@@ -19,22 +19,22 @@ public record Batching(double inFlight, double requests) {
   private static final double CALLS_IN_FLIGHT = 300;
 
   /**
-   * Returns the batches of a plan. Requests wait at every node that is as busy as the busiest, so a
-   * faster plan needs more of them for batches of the same size.
+   * Returns the batches of a plan.
    *
-   * @param spread the work of the busiest component, relative to that of the plan's busiest node
+   * @param spread the work of the busiest component, relative to that of the plan's busiest node.
+   *     A faster plan needs more requests in flight to saturate it.
    */
   public static Batching of(Workload workload, MachineProfile profile, double spread) {
-    double saturating =
+    if (workload.concurrency().isPresent()) {
+      int inFlight = workload.concurrency().getAsInt();
+      return new Batching(inFlight, StrictMath.pow(inFlight, GROWTH));
+    }
+    double unoptimized =
         workload.calls().transport() == ClientTransport.HTTP
-            ? CALLS_IN_FLIGHT
-            : StrictMath.pow(profile.outstanding(), 1 / GROWTH);
-    double inFlight =
-        workload.concurrency().isPresent()
-            ? workload.concurrency().getAsInt()
-            : saturating * StrictMath.pow(spread, 1 / GROWTH);
-    double requests = StrictMath.pow(inFlight, GROWTH) / StrictMath.cbrt(spread * spread);
-    return new Batching(inFlight, Math.clamp(requests, 1, inFlight));
+            ? StrictMath.pow(CALLS_IN_FLIGHT, GROWTH)
+            : profile.outstanding();
+    double requests = unoptimized * StrictMath.cbrt(spread);
+    return new Batching(StrictMath.pow(requests, 1 / GROWTH), requests);
   }
 
   /**

@@ -100,6 +100,19 @@ class NodeGroupsTest {
   }
 
   @Test
+  void moreRequestsInFlightLetPartitionsGainMore() {
+    double before = 0;
+    for (int inFlight : List.of(64, 300, 2_000)) {
+      NodeGroups logged =
+          nodes(VOTING.logged(), COMMANDS.withConcurrency(inFlight), MachineProfile.SHIPPED);
+      double gain = size(logged, 1, 1, 1).micros(LEADER) / size(logged, 1, 9, 1).micros(LEADER);
+      assertTrue(inFlight == 64 || gain > before, inFlight + " requests gain " + gain);
+      assertTrue(gain > 1.25, inFlight + " requests gain " + gain);
+      before = gain;
+    }
+  }
+
+  @Test
   void aLoneRequestPaysForAWholeBatchOnlyAtItsOwnPartition() {
     NodeGroups lone = nodes(VOTING.logged(), COMMANDS.withConcurrency(1), MachineProfile.SHIPPED);
     assertEquals(1, size(lone, 1, 1, 1).loads().get(LEADER).fsyncs(), 1e-9);

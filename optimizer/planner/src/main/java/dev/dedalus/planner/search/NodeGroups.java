@@ -303,8 +303,7 @@ final class NodeGroups {
       }
       partitions = Math.max(partitions, counts.get(group));
     }
-    double burstRequests =
-        batching.requests() * StrictMath.cbrt(spread * spread) / costs.connections().clients();
+    double burstRequests = batching.requests() / costs.connections().clients();
     // Partitions beyond the spread are idle, and gain nothing.
     return weakest.batchGain(Math.clamp(Math.min(burstRequests, spread), 1, partitions));
   }
