@@ -115,6 +115,7 @@ nav:
       - Engine: internals/engine.md
       - Write-ahead log: internals/wal.md
       - Gates: internals/gates.md
+      - Joint steps: internals/joint-steps.md
       - Crash recovery: internals/recovery.md
       - Correctness of live migration: internals/migration.md
       - Stored formats: internals/formats.md

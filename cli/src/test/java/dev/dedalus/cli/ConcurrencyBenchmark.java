@@ -1,14 +1,8 @@
 package dev.dedalus.cli;
-import dev.dedalus.cost.Traffic;
-import dev.dedalus.placement.PhysicalNode;
-import dev.dedalus.simulation.network.NetworkListener;
-import dev.dedalus.cost.Meter;
-import dev.dedalus.evaluate.Message;
-import dev.dedalus.value.Fact;
-import java.util.Collections;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,24 +19,32 @@ import dev.dedalus.cli.running.ThreadedProtocol;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.cost.Meter;
 import dev.dedalus.cost.NodeWork;
 import dev.dedalus.cost.ProfileJson;
+import dev.dedalus.cost.Traffic;
+import dev.dedalus.evaluate.Message;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.load.Targets;
+import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Prediction;
+import dev.dedalus.plan.Workload;
 import dev.dedalus.planner.search.CancellationToken;
 import dev.dedalus.planner.search.PlanCosts;
 import dev.dedalus.planner.search.Planner;
 import dev.dedalus.planner.search.PlanningProblem;
+import dev.dedalus.simulation.network.NetworkListener;
+import dev.dedalus.value.Fact;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,7 +60,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ConcurrencyBenchmark {
   private static final String MANIFESTS =
-      "../crds/samples/shop.yaml,../optimizer/corpus/hermes.yaml,../optimizer/corpus/ramp.yaml";
+      "../crds/samples/tickets.yaml,../optimizer/corpus/hermes.yaml,../optimizer/corpus/ramp.yaml";
   private static final int ROUNDS = 3;
   private static final double CORES_MAX = 0.1;
 
@@ -165,13 +167,35 @@ class ConcurrencyBenchmark {
   @MethodSource("loads")
   void aPlanIsNoSlowerAtItsConcurrency(String manifest, int concurrency) throws Exception {
     Inputs read = read(manifest);
-    PlanResult result =
-        Planner.plan(read.program(), read.workload().withConcurrency(concurrency), read.goals());
-    Plan plan = assertInstanceOf(PlanResult.Planned.class, result).plan();
+    Plan plan = plan(read, read.workload().withConcurrency(concurrency));
     if (plan.steps().isEmpty()) {
       System.err.printf(Locale.ROOT, "| %s | %d | unoptimized |%n", read.name(), concurrency);
-      return;
+    } else {
+      double measured = compare(plan).path("throughputRatio").asDouble();
+      Targets.check(measured >= 0.9, "the plan gains " + measured);
     }
+  }
+
+  /** The plan is that for saturating clients, because few programs get another at this load. */
+  @ParameterizedTest
+  @MethodSource("manifests")
+  void theSpeedUpIsPredictedAtAConcurrency(String manifest) throws Exception {
+    Inputs read = read(manifest);
+    Plan plan = plan(read, read.workload());
+    assumeFalse(plan.steps().isEmpty(), "no rewrite applies");
+    Workload stated = read.workload().withConcurrency(Integer.getInteger("concurrency", 300));
+    JsonNode report = compare(Planner.reestimate(plan, stated, read.goals(), read.profile()));
+    double ratio =
+        report.path("predictedRatio").asDouble() / report.path("throughputRatio").asDouble();
+    Targets.check(Math.abs(ratio - 1) <= 0.35, "predicted over measured is " + ratio);
+  }
+
+  private static Plan plan(Inputs inputs, Workload workload) {
+    PlanResult result = Planner.plan(inputs.program(), workload, inputs.goals());
+    return assertInstanceOf(PlanResult.Planned.class, result).plan();
+  }
+
+  private JsonNode compare(Plan plan) throws Exception {
     Path file = Files.writeString(temporary.resolve("plan.json"), PlanJson.write(plan));
     int pods = plan.predicted().pods() + Planner.base(plan).predicted().pods();
     double cores =
@@ -184,19 +208,15 @@ class ConcurrencyBenchmark {
             + " --machine "
             + cores;
     JsonNode report = new ObjectMapper().readTree(run(command, file.toString()));
-    double measured = report.path("throughputRatio").asDouble();
-    double predicted = report.path("predictedRatio").asDouble();
-    String row =
-        String.format(
-            Locale.ROOT,
-            "| %s | %d | %d | %.2f | %.2f |",
-            read.name(),
-            concurrency,
-            plan.predicted().pods(),
-            measured,
-            predicted);
-    System.err.println(row);
-    Targets.check(measured >= 0.9 && Math.abs(predicted / measured - 1) <= 0.35, row);
+    System.err.printf(
+        Locale.ROOT,
+        "| %s | %d | %d | %.2f | %.2f |%n",
+        plan.program().source().name(),
+        plan.workload().concurrency().orElseThrow(),
+        plan.predicted().pods(),
+        report.path("throughputRatio").asDouble(),
+        report.path("predictedRatio").asDouble());
+    return report;
   }
 
   private static Inputs read(String manifest) throws Exception {

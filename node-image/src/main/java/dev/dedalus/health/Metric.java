@@ -179,6 +179,9 @@ public enum Metric implements Registrable {
       NODE, COUNTER, "dedalus.gate.barrier.seconds", "Time from barriers to their markers"),
   GATE_BATCHES_REPLAYED(
       NODE, COUNTER, "dedalus.gate.batches.replayed", "Logged batches replayed after a restart"),
+  JOINT_STEPS(NODE, COUNTER, "dedalus.joint.steps", "Joint steps that a coordinator has committed"),
+  JOINT_SECONDS(
+      NODE, COUNTER, "dedalus.joint.seconds", "Time for which joint steps have waited for votes"),
   LOG_FORCES(
       NODE,
       COUNTER,

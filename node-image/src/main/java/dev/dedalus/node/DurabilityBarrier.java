@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.wal.ChangeBuffer;
+import dev.dedalus.wal.PreparedFile;
 import java.util.Optional;
 
 /** Holds outgoing messages until the WAL has fsynced the state changes they depend on. */
@@ -15,6 +16,16 @@ interface DurabilityBarrier {
    * fsynced. Until then, another pass may run only after {@link #tryOverlap}.
    */
   void endPass(MessageSender sender);
+
+  /** Like {@link #endPass}, but stores the changes as the {@link #prepared} file. */
+  default void prepare(MessageSender sender, long number) {
+    throw new IllegalStateException("a node without a WAL has no changes to prepare");
+  }
+
+  /** Returns the file for the changes of a joint step; empty if there is no WAL. */
+  default Optional<PreparedFile> prepared() {
+    return Optional.empty();
+  }
 
   /** Returns whether the next pass must wait, because of an fsync or a pause for a copy. */
   default boolean isWriting() {

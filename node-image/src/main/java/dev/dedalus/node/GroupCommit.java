@@ -87,11 +87,20 @@ final class GroupCommit {
       return;
     }
 
+    start(writer, sender, lifeMillis);
+  }
+
+  /** Ends a pass that overlaps no write, and gives its changes to another writer than the WAL. */
+  void endPassWith(Writer other, MessageSender sender) {
+    overlaps = 0;
+    start(other, sender, lifeWritten);
+  }
+
+  private void start(Writer to, MessageSender sender, long life) {
     sender.withhold();
     writing = true;
     open.moveTo(inFlight);
-    long life = lifeMillis;
-    writer.write(inFlight, life, () -> written(sender, life));
+    to.write(inFlight, life, () -> written(sender, life));
   }
 
   private void written(MessageSender sender, long life) {

@@ -1,6 +1,5 @@
 package dev.dedalus.node;
 
-import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.placement.PhysicalNode;
@@ -14,6 +13,7 @@ import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.DurableRowSink;
 import dev.dedalus.wal.DurableRowSource;
+import dev.dedalus.wal.PreparedFile;
 import dev.dedalus.wal.SegmentHeader;
 import dev.dedalus.wal.SnapshotFile;
 import dev.dedalus.wal.WalCounters;
@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,7 +39,6 @@ import java.util.function.LongConsumer;
 public final class NodeWal implements DurabilityBarrier, PausableNode {
   private static final int CLOSE_SECONDS_MAX = 2;
   private static final int WRITES_SECONDS_MAX = 10;
-  private static final int ROOM_MILLIS = 1_000;
 
   private final ExecutorService writerThread = daemonThread("log");
   private final WalWriter writer = new WalWriter(writerThread, Clock.SYSTEM);
@@ -54,13 +52,12 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
   private Executor loop = Runnable::run;
   private Runnable resumed = () -> {};
   private Consumer<Throwable> failed = reason -> {};
-  private final CountDownLatch ends = new CountDownLatch(1);
+  private final DiskSpaceWait space;
   private Optional<DeltaReceiver> late = Optional.empty();
   private boolean standing;
   private Optional<Runnable> wanted = Optional.empty();
   private boolean broken;
   private LongConsumer durable = offset -> {};
-  private volatile Optional<String> waitsFor = Optional.empty();
 
   private interface Opener {
     WriteAheadLog open(SegmentHeader header, WalSettings settings) throws IOException;
@@ -71,14 +68,12 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
       throws IOException {
     this.kept = kept;
     this.storage = storage;
+    this.space = new DiskSpaceWait(storage, say);
     this.log =
-        opener.open(
-            kept.owner(),
-            new WalSettings(
-                WalSettings.FILE_BYTES, because -> awaitRoom(because, say), others, say));
+        opener.open(kept.owner(), new WalSettings(WalSettings.FILE_BYTES, space, others, say));
     this.isNew = log.isNew();
     log.allowOverflow(changes);
-    waitsFor = Optional.empty();
+    space.ended();
   }
 
   /**
@@ -123,27 +118,6 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
   void reportOffsets(LongConsumer to) {
     durable = to;
     to.accept(log.offset());
-  }
-
-  private void awaitRoom(IOException because, Consumer<String> say) throws IOException {
-    if (storage.isPresent() && storage.get().freeSpace()) {
-      return;
-    }
-    if (waitsFor.isEmpty()) {
-      say.accept("waits for disk space: " + Causes.describe(because));
-      if (storage.isPresent()) {
-        storage.get().keptFiles().ifPresent(say);
-      }
-    }
-    waitsFor = Optional.of("waits for disk space");
-    try {
-      if (ends.await(ROOM_MILLIS, TimeUnit.MILLISECONDS)) {
-        throw because;
-      }
-    } catch (InterruptedException ended) {
-      Thread.currentThread().interrupt();
-      throw because;
-    }
   }
 
   /**
@@ -323,7 +297,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
 
   @Override
   public Optional<String> waitsFor() {
-    return waitsFor;
+    return space.waitsFor();
   }
 
   @Override
@@ -360,13 +334,30 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
     writer.write(
         rows.size(),
         () -> !broken && log.fitsInSegment(rows),
-        () -> write(rows, life, whenDurable));
+        () -> write(() -> log.write(rows, life), whenDurable));
   }
 
-  private void write(ChangeBuffer rows, long life, Runnable whenDurable) {
+  @Override
+  public void prepare(MessageSender sender, long number) {
+    commit.endPassWith(
+        (rows, _, whenDurable) ->
+            writer.execute(() -> write(() -> log.prepare(rows, number), whenDurable)),
+        sender);
+  }
+
+  @Override
+  public Optional<PreparedFile> prepared() {
+    return Optional.of(log.prepared());
+  }
+
+  private interface Write {
+    void run() throws IOException;
+  }
+
+  private void write(Write write, Runnable whenDurable) {
     try {
-      log.write(rows, life);
-      waitsFor = Optional.empty();
+      write.run();
+      space.ended();
     } catch (IOException | RuntimeException | Error reason) {
       fail(reason);
       return;
@@ -464,7 +455,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
   /** Waits up to two seconds for a write in progress, and unlocks the directory. */
   @Override
   public void close() {
-    ends.countDown();
+    space.close();
     writer.execute(this::writeRest);
     writerThread.shutdown();
     try {

@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.engine.operators.RowTimers;
+import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.node.flow.ValueBytes;
@@ -43,6 +44,9 @@ final class ShardStepper implements ShardState {
   private Optional<String> abandonment = Optional.empty();
   private boolean stopAnnounced;
   private boolean isClosed;
+
+  /** The periods of a joint step's new rows begin at its commit, so that no timer is early. */
+  private boolean hasUnstartedTimers;
 
   /** The earliest deadline of all timers, cached so that an idle shard costs a pass very little. */
   private long dueNanos;
@@ -197,7 +201,8 @@ final class ShardStepper implements ShardState {
   /** Returns whether another pass has work to do for this shard, apart from timers. */
   boolean hasMore(long now) {
     return (!refusesArrivals() && hasCoveredArrivals() && !isPaused(now))
-        || gate.hasMore(hasInput(now));
+        || gate.hasMore(hasInput(now))
+        || (hasUnstartedTimers && !gate.isUncommitted());
   }
 
   /** Returns the nanoseconds until the shard needs a pass, or {@link Long#MAX_VALUE} for never. */
@@ -209,7 +214,8 @@ final class ShardStepper implements ShardState {
       return 0;
     }
     boolean mayFire = !refusesArrivals() && (!barriers.isAwaited() || isDue(barriers.dueBy(now)));
-    return hasDeadline && mayFire ? Math.max(0, dueNanos - now) : Long.MAX_VALUE;
+    return Math.min(
+        gate.nanosLeft(now), hasDeadline && mayFire ? Math.max(0, dueNanos - now) : Long.MAX_VALUE);
   }
 
   /**
@@ -226,8 +232,10 @@ final class ShardStepper implements ShardState {
     Optional<StepBatch> batch = gate.take(hasInput(now));
     while (batch.isPresent()) {
       end = step(List.of(), batch.get(), 0, targetNanos);
-      batch =
-          gate.takesManyBatches() && end - now < targetNanos ? gate.take(false) : Optional.empty();
+      batch = gate.takeMore(end - now < targetNanos);
+    }
+    if (hasUnstartedTimers) {
+      startTimers(end);
     }
     if (!refusesArrivals() && (!started || hasInput(end))) {
       long requestsBefore = counters.requestsTaken.get();
@@ -289,15 +297,17 @@ final class ShardStepper implements ShardState {
     int most = Math.min(limit, taken);
     barriers.took(0, most - arrivals.size());
     isStepping = true;
+    Optional<ClockReading> reading =
+        executor.readsClock() || gate.forwardsClock()
+            ? gate.readClock(clock, started && taken > 0)
+            : Optional.empty();
     Stepped stepped =
-        executor.readsClock() && started && taken > 0
-            ? executor.step(clock.read().addedTo(arrivals), batch, most + 1)
+        reading.isPresent() && executor.readsClock()
+            ? executor.step(reading.get().addedTo(arrivals), batch, most + 1)
             : executor.step(arrivals, batch, most);
     isStepping = false;
     started = true;
     long after = clock.nanos();
-    keyedTimers.begin(after);
-    updateDeadline(after);
     size.took(taken, after - before, targetNanos, stepped.counts().rows());
     counters.stepNanos.add(after - before);
     counters.steps.increment();
@@ -310,7 +320,16 @@ final class ShardStepper implements ShardState {
     shardCounters.stepNanos.add(after - before);
     shardCounters.steps.increment();
     gate.stepped(stepped.batches(), stepped.sends(), stepped.unsent());
+    startTimers(after);
     return after;
+  }
+
+  private void startTimers(long now) {
+    hasUnstartedTimers = gate.isUncommitted();
+    if (!hasUnstartedTimers) {
+      keyedTimers.begin(now);
+      updateDeadline(now);
+    }
   }
 
   private void updateDeadline(long now) {

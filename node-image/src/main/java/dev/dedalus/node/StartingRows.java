@@ -29,6 +29,10 @@ final class StartingRows {
     if (stepFailed) {
       throw new IOException("a step failed, and the WAL cannot be read while a write is stalled");
     }
+    if (current.get().isUncommitted()) {
+      throw new IOException(
+          "a joint step was aborted, and the WAL cannot be read while a write is stalled");
+    }
     return current.get()::handOut;
   }
 }

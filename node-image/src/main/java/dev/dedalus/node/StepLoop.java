@@ -7,7 +7,8 @@ import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.node.gate.GateContext;
 import dev.dedalus.node.gate.GateDrain;
 import dev.dedalus.node.gate.GateEnd;
-import dev.dedalus.node.gate.KeyedDownstreamEnd;
+import dev.dedalus.node.gate.PassEnd;
+import dev.dedalus.node.gate.ReplayingEnd;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.process.MemoryBudget;
@@ -150,7 +151,9 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
               sender.inShard(shard),
               sender::toPeer,
               gateRows,
-              clock::nanos,
+              barrier.changes(),
+              barrier.prepared(),
+              clock,
               MemoryBudget.PROCESS.gateBytes(),
               counters.gate);
       GateEnd gate = GateEnd.of(context, executor);
@@ -197,9 +200,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
 
   /** Returns the replay that must precede the first step, if it can run now. */
   Optional<PendingReplay> pendingReplay() {
-    return shards[0].gate() instanceof KeyedDownstreamEnd end
-            && end.mustReplay()
-            && !barrier.isWriting()
+    return shards[0].gate() instanceof ReplayingEnd end && end.mustReplay() && !barrier.isWriting()
         ? Optional.of(new PendingReplay(end, shards[0].waitingFacts()))
         : Optional.empty();
   }
@@ -208,7 +209,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
    * What remains of a loop whose node must replay logged batches. Dropping the loop keeps the heap
    * from holding the node's rows twice.
    */
-  record PendingReplay(KeyedDownstreamEnd gate, List<Fact> arrivals) {
+  record PendingReplay(ReplayingEnd gate, List<Fact> arrivals) {
     /** Continues in a loop that has loaded the durable result of the replay. */
     void continueIn(StepLoop successor) {
       gate.continueAt(successor.shards[0].gate());
@@ -233,7 +234,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
     }
     if (barrier.hasOverlapped() || shards[0].gate().answersWhileBlocked()) {
       // The peer that blocks this node may be waiting for the messages of those passes.
-      barrier.endPass(sender);
+      write();
     }
     return false;
   }
@@ -244,7 +245,12 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
    */
   boolean passOrOverlap() {
     boolean wantsOverlap =
-        barrier.isWriting() && started && mode == Mode.OPEN && isBacklogged() && mayStep();
+        barrier.isWriting()
+            && started
+            && mode == Mode.OPEN
+            && isBacklogged()
+            && mayStep()
+            && shards[0].gate().allowsOverlap();
     return (wantsOverlap && barrier.tryOverlap(sender)) ? runSteps() : pass();
   }
 
@@ -312,7 +318,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
     sender.holdArrivals(
         mode != Mode.OPEN || (shards[0].refusesArrivals() && shards[0].waiting() >= StepSize.MAX));
     isDrained = mode == Mode.PAUSING && drain.orElseThrow().tryPause();
-    barrier.endPass(sender);
+    write();
     boolean more = false;
     for (ShardStepper shard : shards) {
       more |= shard.hasMore(now);
@@ -320,6 +326,19 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
     counters.arrivalsWaiting.set(waiting());
     counters.gate.update(gate);
     return more;
+  }
+
+  private void write() {
+    switch (shards[0].gate().beforeWrite()) {
+      case PassEnd.Write _ -> barrier.endPass(sender);
+      case PassEnd.Hold _ -> sender.flush();
+      case PassEnd.Prepare(long number) -> barrier.prepare(sender, number);
+    }
+  }
+
+  /** Returns whether the rows in memory have the changes of a joint step that may never commit. */
+  boolean isUncommitted() {
+    return shards[0].gate().isUncommitted();
   }
 
   /**
@@ -332,7 +351,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
     if (!started || barrier.isPaused()) {
       return true;
     }
-    boolean agreed = true;
+    boolean agreed = !isUncommitted();
     for (ShardStepper shard : shards) {
       shard.announceStop();
       agreed &= shard.mayStop();

@@ -1,7 +1,6 @@
 package dev.dedalus.survivor;
 
 import dev.dedalus.library.RaftSchema;
-import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.replication.ReplicatedLog;
@@ -36,7 +35,7 @@ public record RaftService(Plan plan, ReplicatedLog log) {
   public static RaftService of(Plan plan) throws IOException {
     List<ReplicatedLog> logs = ReplicatedLog.of(plan.program());
     if (logs.size() != 1
-        || plan.placement().gates().stream().anyMatch(Gate::isLogged)
+        || plan.placement().gates().stream().anyMatch(gate -> gate.isLogged() || gate.isJoint())
         || !new RaftService(plan, logs.getFirst()).hasRaftTables()) {
       throw new IOException("its program is not a durable service on one Raft log");
     }

@@ -3,6 +3,8 @@ package dev.dedalus.transfer;
 import dev.dedalus.admin.plan.SecretFiles;
 import dev.dedalus.engine.BatchReplay;
 import dev.dedalus.engine.io.StoredGateRows;
+import dev.dedalus.gate.JointCoordinator;
+import dev.dedalus.gate.JointPartition;
 import dev.dedalus.gate.KeyedDownstream;
 import dev.dedalus.gate.KeyedUpstream;
 import dev.dedalus.gate.OutboxMismatchException;
@@ -19,9 +21,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Drains a logged gate whose nodes are stopped, as their next start would: each partition replays
- * the batches that it lacks, and then the upstream node empties its outbox. An interruption leaves
- * the WALs as a crash during that start would.
+ * Drains a logged or joint gate whose nodes are stopped, as their next start would: each partition
+ * replays the steps that it lacks, and then the upstream node empties its outbox. An interruption
+ * leaves the WALs as a crash during that start would.
  */
 final class OfflineReplay {
   private final Plan plan;
@@ -51,6 +53,10 @@ final class OfflineReplay {
     try (StoppedWal wal = StoppedWal.open(plan, folder, upstream)) {
       ChangeBuffer changes = new ChangeBuffer();
       StoredGateRows stored = read(wal, changes);
+      if (gate.isJoint()) {
+        commitPrepared(partitions, stored);
+        return;
+      }
       KeyedUpstream end =
           new KeyedUpstream(
               plan.placement(),
@@ -90,11 +96,52 @@ final class OfflineReplay {
       }
       end.acknowledge();
     } catch (OutboxMismatchException lost) {
-      throw new IOException(
-          "the WALs of %s do not belong together; restore a backup. %s: %s"
-              .formatted(node.logical(), node.name(), lost.getMessage()),
-          lost);
+      throw mismatch(node, lost);
     }
+  }
+
+  private void commitPrepared(List<PhysicalNode> partitions, StoredGateRows ofCoordinator)
+      throws IOException {
+    List<Row> lastCommits = new ArrayList<>();
+    new JointCoordinator(
+            plan.placement(),
+            gate,
+            ofCoordinator.rows(),
+            ofCoordinator,
+            (_, row) -> lastCommits.add(row),
+            () -> 0)
+        .recover();
+    for (PhysicalNode node : partitions) {
+      try (StoppedWal wal = StoppedWal.open(plan, folder, node)) {
+        ChangeBuffer changes = new ChangeBuffer();
+        wal.log().allowOverflow(changes);
+        StoredGateRows stored = read(wal, changes);
+        JointPartition<Void> end =
+            new JointPartition<>(
+                plan.placement(),
+                gate,
+                node.partition(),
+                stored.rows(),
+                stored,
+                _ -> true,
+                _ -> {});
+        end.received(lastCommits.get(node.partition()));
+        if (end.mustReplay()) {
+          wal.log().prepared().commit(end.nextNumber(), changes);
+          end.replay(stored);
+          wal.log().write(changes, wal.log().lifeMillis());
+        }
+      } catch (OutboxMismatchException lost) {
+        throw mismatch(node, lost);
+      }
+    }
+  }
+
+  private static IOException mismatch(PhysicalNode node, OutboxMismatchException lost) {
+    return new IOException(
+        "the WALs of %s do not belong together; restore a backup. %s: %s"
+            .formatted(node.logical(), node.name(), lost.getMessage()),
+        lost);
   }
 
   private static StoredGateRows read(StoppedWal wal, ChangeBuffer changes) throws IOException {

@@ -3,6 +3,7 @@ package dev.dedalus.transfer;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.SnapshotSource;
 import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.value.Value.NodeValue;
@@ -84,7 +85,8 @@ public final class StoppedNodeState implements SnapshotSource, StoredState {
   }
 
   private synchronized void drainGate(PhysicalNode node) throws IOException {
-    Optional<Gate> gate = plan.placement().gateAt(node.part()).filter(Gate::isLogged);
+    Optional<Gate> gate =
+        KeptRelations.loggingGateAt(plan.placement(), plan.placement().part(node.part()));
     if (gate.isPresent()) {
       PhysicalNode upstream =
           new PhysicalNode(gate.get().from(), node.component(), node.instance(), 0);

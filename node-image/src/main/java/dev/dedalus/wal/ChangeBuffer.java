@@ -52,6 +52,9 @@ public final class ChangeBuffer {
   /** Whether the disk has refused a block, so that the further changes stay in memory. */
   private boolean overflowFailed;
 
+  /** Whether it has the changes of the {@link PreparedFile}. */
+  private boolean hasPrepared;
+
   private static ByteBuf room() {
     return Unpooled.buffer(FIRST_BYTES).writeZero(BlockFormat.HEAD);
   }
@@ -134,6 +137,14 @@ public final class ChangeBuffer {
     end();
   }
 
+  void markPrepared() {
+    hasPrepared = true;
+  }
+
+  boolean hasPrepared() {
+    return hasPrepared;
+  }
+
   /** Returns whether the buffer contains no changes. */
   public boolean isEmpty() {
     return heldBytes() == 0 && overflow == null;
@@ -165,6 +176,7 @@ public final class ChangeBuffer {
     empty.growthBytes = growthBytes;
 
     empty.overflowFailed = overflowFailed;
+    empty.hasPrepared = hasPrepared;
     empty.overflow = takeOverflow();
     block = unused;
     clear();
@@ -173,6 +185,7 @@ public final class ChangeBuffer {
   /** Removes all changes, and releases the buffer if it has grown large. */
   public void clear() {
     growthBytes = 0;
+    hasPrepared = false;
 
     overflowFailed = false;
     OverflowSegment uncommitted = takeOverflow();

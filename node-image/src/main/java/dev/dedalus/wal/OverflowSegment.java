@@ -76,7 +76,12 @@ final class OverflowSegment {
 
   /** Makes the finished file a segment of the WAL. Its changes are then durable. */
   void commitAs(long log) throws IOException {
-    disk.rename(name, WalFileNames.log(log));
+    renameTo(WalFileNames.log(log));
+  }
+
+  /** Durably gives the finished file its name. */
+  void renameTo(String permanent) throws IOException {
+    disk.rename(name, permanent);
     disk.force();
   }
 

@@ -19,6 +19,9 @@ public final class WalFileNames {
   /** The preallocated file that becomes the next segment. */
   static final String SPARE = "spare";
 
+  /** The {@link PreparedFile}. */
+  static final String PREPARED = "prepared";
+
   private WalFileNames() {}
 
   /** Returns whether a file is a segment or a snapshot. */
@@ -28,7 +31,7 @@ public final class WalFileNames {
 
   /** Returns whether a file belongs to a WAL but contains none of its rows. */
   public static boolean isScratch(String name) {
-    return name.equals(SPARE) || isIncomplete(name);
+    return name.equals(SPARE) || name.equals(PREPARED) || isIncomplete(name);
   }
 
   static boolean isIncomplete(String name) {

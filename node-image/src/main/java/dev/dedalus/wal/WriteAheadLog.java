@@ -6,6 +6,7 @@ import dev.dedalus.wal.BlockFormat.Kind;
 import io.netty.buffer.ByteBuf;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -269,12 +270,28 @@ public final class WriteAheadLog implements Closeable {
   }
 
   void allowOverflow(ChangeBuffer changes, long heldBytesMax) {
-    changes.overflowTo(
-        () ->
-            new OverflowSegment(
-                disk, WalFileNames.overflow(overflows.incrementAndGet()), header.write(lifeMillis)),
-        heldBytesMax,
-        this::awaitSpace);
+    changes.overflowTo(this::newOverflow, heldBytesMax, this::awaitSpace);
+  }
+
+  private OverflowSegment newOverflow() {
+    return new OverflowSegment(
+        disk, WalFileNames.overflow(overflows.incrementAndGet()), header.write(lifeMillis));
+  }
+
+  /** Durably stores changes as the {@link PreparedFile}, and clears the buffer. */
+  public void prepare(ChangeBuffer changes, long number) throws IOException {
+    OverflowSegment file = Objects.requireNonNullElseGet(changes.takeOverflow(), this::newOverflow);
+    appendWhenThereIsSpace(file, changes.block(), Kind.CHANGES);
+    appendWhenThereIsSpace(file, PreparedFile.end(number), Kind.END);
+    file.finish();
+    file.renameTo(WalFileNames.PREPARED);
+    stalled = false;
+    changes.clear();
+  }
+
+  /** Returns the file that {@link #prepare} writes. */
+  public PreparedFile prepared() {
+    return new PreparedFile(disk);
   }
 
   /**
@@ -302,6 +319,9 @@ public final class WriteAheadLog implements Closeable {
     }
     if (stalled) {
       stalled = false;
+    }
+    if (changes.hasPrepared()) {
+      disk.delete(WalFileNames.PREPARED);
     }
     counters.forces.increment();
     changes.clear();

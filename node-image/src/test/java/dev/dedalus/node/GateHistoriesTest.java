@@ -54,7 +54,7 @@ class GateHistoriesTest {
     reporter.publishEntry(
         "%s: %d replays, %d migrations, %d backups, %d overlaps"
             .formatted(kind, replays, migrations, backups, overlaps));
-    assertEquals(kind == GateKind.LOGGED || kind == GateKind.LOGGED_WITH_REPLIES, replays > 0);
+    assertEquals(kind != GateKind.ACKNOWLEDGED && kind != GateKind.KEYED, replays > 0);
     assertTrue(migrations > 0 && backups > 0 && overlaps > 0);
   }
 
@@ -67,8 +67,29 @@ class GateHistoriesTest {
         switch (mutant) {
           case BACKUP_DRAINS_ONLY_LOGGED_BATCHES -> GateKind.KEYED;
           case REPLAY_SENDS_MESSAGES -> GateKind.LOGGED_WITH_REPLIES;
+          case PARTITION_RESUMES_AFTER_ITS_VOTE -> GateKind.JOINT;
           default -> GateKind.LOGGED;
         };
+    requireCaught(kind, mutant, reporter);
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {
+        "APPLIED_NUMBER_NOT_LOGGED",
+        "NUMBERS_RESTART",
+        "BATCH_SENT_BEFORE_FSYNC",
+        "ACKNOWLEDGED_BEFORE_FSYNC",
+        "BACKUP_WITHOUT_DRAINING",
+        "MIGRATION_WITHOUT_DRAINING"
+      })
+  @Tag("slow-simulation")
+  void everyMutantOfAJointGateIsCaught(Mutant mutant, TestReporter reporter) throws Exception {
+    requireCaught(GateKind.JOINT, mutant, reporter);
+  }
+
+  private static void requireCaught(GateKind kind, Mutant mutant, TestReporter reporter)
+      throws Exception {
     // This mutant also delays its replay, which can lose rows. That does not count.
     String evidence = mutant == Mutant.REPLAY_SENDS_MESSAGES ? "a reply has outlived a crash" : "";
     for (long seed = 0; seed < MUTANT_SEEDS; seed++) {

@@ -31,7 +31,15 @@ enum GateKind {
       "keyed-decoupling",
       13,
       "co-hash-partitioning",
-      "events(k, n, id) :+ told(k, _, id, n).");
+      "events(k, n, id) :+ told(k, _, id, n)."),
+  JOINT("numbering", "joint-decoupling", 13, "co-hash-partitioning"),
+  /** A redundant rule reads {@code elapsed}, so the partitions wait for barriers. */
+  JOINT_WITH_BARRIERS(
+      "numbering",
+      "joint-decoupling",
+      13,
+      "co-hash-partitioning",
+      "stored@c(id) :~ put(c, id, _), self::clock(_, t), t < 0.");
 
   static final String UPSTREAM = "sequencer";
 

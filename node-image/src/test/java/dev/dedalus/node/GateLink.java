@@ -56,8 +56,24 @@ final class GateLink {
           kind == MessageKind.RESENT
               && down.add(with(message, 3, Value.BytesValue.wrap(new byte[0])));
       case REPLAY_SENDS_MESSAGES, REPLAY_LEAVES_VOLATILE_ROWS -> replayWithAllRules(kind, message);
+      case PARTITION_RESUMES_AFTER_ITS_VOTE -> commitAtVote(kind);
       default -> false;
     };
+  }
+
+  /** The partition learns of a commit before the coordinator has made it. */
+  private boolean commitAtVote(MessageKind kind) {
+    if (kind == MessageKind.VOTE) {
+      down.add(with(marker(), 0, code(MessageKind.COMMIT)));
+    } else if (kind == MessageKind.COMMIT) {
+      Row taken = Row.of(code(MessageKind.TAKEN), Value.of(0));
+      up.add(new WireMessage(gate.orElseThrow().feedback(), Optional.empty(), taken, 0));
+    }
+    return kind == MessageKind.COMMIT || kind == MessageKind.TAKEN;
+  }
+
+  private static Value code(MessageKind kind) {
+    return Value.of(List.of(MessageKind.values()).indexOf(kind));
   }
 
   /** A marker that the upstream node has sent also answers the next barrier. */
@@ -95,7 +111,7 @@ final class GateLink {
           up.add(with(message, 1, Value.of(number - extraBatches)));
         }
       }
-      case MARKER, BARRIER -> {
+      default -> {
         return false;
       }
     }

@@ -21,6 +21,7 @@ import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DiskFullHandler;
 import dev.dedalus.wal.DurableRowSink;
 import dev.dedalus.wal.DurableRowSource;
+import dev.dedalus.wal.PreparedFile;
 import dev.dedalus.wal.SimulatedDisk;
 import dev.dedalus.wal.WalSettings;
 import dev.dedalus.wal.WriteAheadLog;
@@ -133,7 +134,7 @@ final class GateProcess implements MemoryTransport, DurabilityBarrier, PausableN
       commit = new GroupCommit(this::startWrite);
       write = Optional.empty();
       isDown = false;
-    } else if (fromMemory && loop != null) {
+    } else if (fromMemory && loop != null && !loop.isUncommitted()) {
       rows = loop::handOut;
     } else if (write.isPresent()) {
       endWrite();
@@ -216,16 +217,35 @@ final class GateProcess implements MemoryTransport, DurabilityBarrier, PausableN
   }
 
   private void startWrite(ChangeBuffer changes, long life, Runnable durable) {
+    startWrite(() -> log.write(changes, life), durable);
+  }
+
+  private void startWrite(Write operation, Runnable durable) {
     write =
         Optional.of(() -> {
           try {
-            log.write(changes, life);
+            operation.run();
           } catch (IOException failed) {
             throw new UncheckedIOException(failed);
           }
           write = Optional.empty();
           durable.run();
         });
+  }
+
+  private interface Write {
+    void run() throws IOException;
+  }
+
+  @Override
+  public void prepare(MessageSender sender, long number) {
+    commit.endPassWith(
+        (changes, _, durable) -> startWrite(() -> log.prepare(changes, number), durable), sender);
+  }
+
+  @Override
+  public Optional<PreparedFile> prepared() {
+    return Optional.of(log.prepared());
   }
 
   boolean hasWrite() {

@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -150,6 +151,8 @@ final class StepLoopNetwork {
             sender,
             (_, _, _) -> {},
             StoredGateRows.unlogged(),
+            Optional.empty(),
+            Optional.empty(),
             () -> 0,
             MemoryBudget.PROCESS.gateBytes(),
             new GateMetrics(new SimpleMeterRegistry())),

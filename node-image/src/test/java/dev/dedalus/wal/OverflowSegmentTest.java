@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.wal.SimulatedDisk.PowerFailure;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -196,6 +197,45 @@ class OverflowSegmentTest {
     byte[] bytes = disk.bytes(WalFileNames.log(2));
     bytes[3 * BlockReader.PIECE_BYTES] ^= 1;
     assertEquals(new BitSet(), recovered());
+  }
+
+  @Test
+  void preparedChangesCountOnlyOnceTheyAreCommitted() throws IOException {
+    WriteAheadLog log = filled();
+    replaceAllRows();
+    log.prepare(changes, 7);
+    assertTrue(changes.isEmpty());
+    disk.restart();
+    assertEquals(BEFORE, recovered());
+
+    log = open();
+    log.allowOverflow(changes, SEGMENT_BYTES);
+    assertFalse(log.prepared().has(8));
+    log.prepared().commit(7, changes);
+    assertTrue(changes.block().writerIndex() < 2 * SEGMENT_BYTES);
+    changes.clear();
+    change(0, false);
+    change(0, true);
+    log.write(changes, 1);
+    log.prepared().commit(7, changes);
+    log.write(changes, 1);
+    assertFalse(log.prepared().has(7));
+    disk.restart();
+    assertEquals(AFTER, recovered());
+  }
+
+  @Test
+  void aStoredPreparedFileIsReadUnlessItIsCorrupt() throws IOException {
+    disk = disk.with(Path.of("src/test/resources/dev/dedalus/wal/prepared-1"));
+    WriteAheadLog log = open();
+    log.prepared().commit(7, changes);
+    byte[] bytes = disk.bytes(WalFileNames.PREPARED);
+    bytes[BlockFormat.SECTOR + BlockFormat.HEAD] ^= 1;
+    assertFalse(log.prepared().has(7));
+    assertThrows(UnreadableWalException.class, () -> log.prepared().commit(7, new ChangeBuffer()));
+
+    log.write(changes, 1);
+    assertEquals(range(3, 5), recovered());
   }
 
   private WriteAheadLog open() throws IOException {

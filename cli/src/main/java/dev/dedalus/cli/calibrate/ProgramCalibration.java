@@ -23,6 +23,8 @@ import dev.dedalus.semantics.CheckedProgram;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,15 +40,18 @@ import java.util.stream.Collectors;
 public final class ProgramCalibration {
 
   /** The numbers of requests in flight. */
-  private static final List<Integer> CONCURRENCIES = List.of(2_000, 300, 64, 16);
+  private static final List<Integer> CONCURRENCIES = List.of(300, 64, 16);
+
+  /** So many requests in flight overload some programs, whose fit then does without them. */
+  private static final int SATURATING = 2_000;
 
   private static final int WARMUP_CONCURRENCY = 100;
 
   /** A cost that the measurements cannot separate from the other one still counts a little. */
   private static final double FACTOR_MIN = 0.1;
 
-  /** Requests that are refused or fail, as at a full quota, cost other work than the planned. */
-  private static final double REPLIED_SHARE_MIN = 0.95;
+  /** Requests that fail, as at a full quota, cost other work than the planned. */
+  private static final double FAILED_SHARE_MAX = 0.05;
 
   private final PlanningProblem task;
   private final Plan plan;
@@ -109,19 +114,31 @@ public final class ProgramCalibration {
       if (isFaulty(report)) {
         break;
       }
-      progress.accept("measuring " + concurrency + " requests in flight");
-      BenchOptions options = options(concurrency).lasting(times.change(), times.measured());
-      report = Bench.run(target, options, mix, (_, _) -> {});
+      report = measure(concurrency, target, mix, times, progress);
+    }
+    if (isFaulty(report)) {
+      return Optional.of(report);
+    }
+    var _ = measure(SATURATING, target, mix, times, progress);
+    return Optional.empty();
+  }
+
+  private BenchReport measure(
+      int concurrency, BenchTarget target, RequestMix mix, Times times, Consumer<String> progress) {
+    progress.accept("measuring " + concurrency + " requests in flight");
+    BenchOptions options = options(concurrency).lasting(times.change(), times.measured());
+    BenchReport report = Bench.run(target, options, mix, (_, _) -> {});
+    if (!isFaulty(report)) {
       add(concurrency, report);
     }
-    return Optional.of(report).filter(ProgramCalibration::isFaulty);
+    return report;
   }
 
   private static boolean isFaulty(BenchReport report) {
     BenchReport.Requests requests = report.requests();
     return !report.broken().isEmpty()
         || !report.isSound()
-        || requests.replied() <= REPLIED_SHARE_MIN * requests.sent();
+        || requests.failed() >= FAILED_SHARE_MAX * requests.replied();
   }
 
   private BenchOptions options(int concurrency) {
@@ -148,7 +165,7 @@ public final class ProgramCalibration {
     return samples.entrySet().stream().map(one -> fit(one.getKey(), one.getValue())).toList();
   }
 
-  /** Fits the costs to measurements, of which the first has the most requests in flight. */
+  /** Fits the costs to measurements. */
   Fit fit(String name, List<Sample> measured) {
     double[][] amounts =
         measured.stream()
@@ -161,9 +178,9 @@ public final class ProgramCalibration {
     double[] factors = ProfileFit.solve(amounts, 2);
     double fixed = Math.clamp(factors[0], FACTOR_MIN, CostFactors.MAX);
     double marginal = Math.clamp(factors[1], FACTOR_MIN, CostFactors.MAX);
-    Sample largest = measured.getFirst();
+    Sample largest = Collections.max(measured, Comparator.comparingInt(Sample::concurrency));
     double batch =
-        Batching.of(task.workload().withConcurrency(largest.concurrency()), task.profile(), 1)
+        Batching.of(task.workload().withConcurrency(largest.concurrency()), task.profile(), 1, 1)
             .requests();
     return new Fit(
         name,

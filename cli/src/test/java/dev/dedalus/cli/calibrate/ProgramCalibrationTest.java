@@ -22,7 +22,7 @@ class ProgramCalibrationTest {
     List<ProgramCalibration.Sample> samples = new ArrayList<>();
     for (int concurrency : List.of(2_000, 300, 16)) {
       double batch =
-          Batching.of(inputs.workload().withConcurrency(concurrency), inputs.profile(), 1)
+          Batching.of(inputs.workload().withConcurrency(concurrency), inputs.profile(), 1, 1)
               .requests();
       NodeLoad predicted = new NodeLoad(2, 100 / batch, 0, 0);
       samples.add(new ProgramCalibration.Sample(concurrency, predicted, 6 + 150 / batch));

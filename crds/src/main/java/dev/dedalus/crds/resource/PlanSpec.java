@@ -231,7 +231,7 @@ public record PlanSpec(
       copy.routers = sizing.routers();
       copy.routerLoadMicrosPerRequest = sizing.routerLoadMicrosPerRequest();
       copy.predicted = sizing.predicted();
-copy.transport = sizing.transport();
+      copy.transport = sizing.transport();
       return copy.build();
     }
 
@@ -245,7 +245,7 @@ copy.transport = sizing.transport();
       PlannedObjects objects = objects();
       @Nullable Boolean keepsPartNames = keepsPartNames();
       @Nullable Map<String, Double> targetCores = targetCores();
-@Nullable String transport = transport();
+      @Nullable String transport = transport();
 
       PlanContent build() {
         return new PlanContent(
@@ -333,7 +333,8 @@ copy.transport = sizing.transport();
           plan.routerLoadMicrosPerRequest(),
           loads,
           plan.predicted(),
-          plan.nodeImage(), plan.transport());
+          plan.nodeImage(),
+          plan.transport());
     }
 
     /** The same with another image. */

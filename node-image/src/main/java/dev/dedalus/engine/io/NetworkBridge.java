@@ -42,7 +42,8 @@ public final class NetworkBridge {
     codec.blobs().pins().reportTo(wire.network()::retained);
     Optional<Gate> gate = wire.placement().gateAt(wire.self().part());
     this.unsent =
-        gate.filter(one -> !one.isKeyed()).map(one -> new GateOutbox(stores, codec.blobs()));
+        gate.filter(one -> one.delivery() != Gate.Delivery.KEYED)
+            .map(one -> new GateOutbox(stores, codec.blobs()));
     Set<String> united =
         gate.filter(one -> one.to().equals(wire.self().part()))
             .<Set<String>>map(Gate::sealed)

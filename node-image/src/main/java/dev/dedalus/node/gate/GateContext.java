@@ -5,15 +5,19 @@ import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.timer.Clock;
+import dev.dedalus.wal.ChangeBuffer;
+import dev.dedalus.wal.PreparedFile;
 import java.util.List;
-import java.util.function.LongSupplier;
+import java.util.Optional;
 
 /**
  * What the end of a gate needs of its node during one incarnation.
  *
  * @param peers stages a message for a node at the other end
  * @param stored the gate's rows in the WAL
- * @param nanos the clock of the node's timers
+ * @param changes the changes that no write has taken yet; empty without a WAL
+ * @param prepared present together with the changes
  * @param bytesMax the limit on what an end holds until the other end has acknowledged it
  */
 public record GateContext(
@@ -22,7 +26,9 @@ public record GateContext(
     MessageSender sender,
     GateWriter.Sink peers,
     StoredGateRows stored,
-    LongSupplier nanos,
+    Optional<ChangeBuffer> changes,
+    Optional<PreparedFile> prepared,
+    Clock clock,
     long bytesMax,
     GateMetrics metrics) {
   /** The names of the nodes at the other end, by partition. */

@@ -1,8 +1,10 @@
 package dev.dedalus.node.gate;
 
+import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.placement.Gate;
+import dev.dedalus.timer.Clock;
 import dev.dedalus.value.Fact;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +14,13 @@ import java.util.Optional;
  * Gate}, or a pass-through. Used by one thread.
  */
 public sealed interface GateEnd
-    permits NoGate, UpstreamGateEnd, DownstreamGateEnd, KeyedUpstreamEnd, KeyedDownstreamEnd {
+    permits NoGate,
+        UpstreamGateEnd,
+        DownstreamGateEnd,
+        KeyedUpstreamEnd,
+        KeyedDownstreamEnd,
+        JointCoordinatorEnd,
+        JointPartitionEnd {
   /** Creates the gate end that the plan gives a node. */
   static GateEnd of(GateContext context, UnsentMessages unsent) {
     String part = context.node().part();
@@ -21,6 +29,11 @@ public sealed interface GateEnd
       return new NoGate(context.sender());
     }
     boolean isUpstream = gate.from().equals(part);
+    if (gate.isJoint()) {
+      return isUpstream
+          ? new JointCoordinatorEnd(context, gate, unsent)
+          : new JointPartitionEnd(context, gate, unsent);
+    }
     if (gate.isKeyed()) {
       return isUpstream
           ? new KeyedUpstreamEnd(context, gate)
@@ -88,9 +101,43 @@ public sealed interface GateEnd
     return 0;
   }
 
-  /** Returns whether a pass may apply several batches, so that they share an fsync. */
-  default boolean takesManyBatches() {
+  /**
+   * Returns a further batch for the same pass, with which it shares an fsync.
+   *
+   * @param hasTime whether the pass may continue although it could end
+   */
+  default Optional<StepBatch> takeMore(boolean hasTime) {
+    return Optional.empty();
+  }
+
+  /** Returns whether the other end needs the clock of this node's steps. */
+  default boolean forwardsClock() {
     return false;
+  }
+
+  /** Returns the clock for the step that follows, if it has one. */
+  default Optional<ClockReading> readClock(Clock clock, boolean hasArrivals) {
+    return hasArrivals ? Optional.of(clock.read()) : Optional.empty();
+  }
+
+  /** Returns whether the node's rows have the changes of a joint step that may never commit. */
+  default boolean isUncommitted() {
+    return false;
+  }
+
+  /** Returns whether a pass may run during an fsync. */
+  default boolean allowsOverlap() {
+    return true;
+  }
+
+  /** Decides how a pass ends, also one that flow control has kept from running steps. */
+  default PassEnd beforeWrite() {
+    return PassEnd.WRITE;
+  }
+
+  /** Returns the nanoseconds until this end needs a pass, or {@link Long#MAX_VALUE} for never. */
+  default long nanosLeft(long now) {
+    return Long.MAX_VALUE;
   }
 
   /** Returns the further conditions on the arrivals that a step takes. */

@@ -10,6 +10,8 @@ public final class GateMetrics {
   final SingleWriterCounter barriers = new SingleWriterCounter();
   final SingleWriterCounter barrierNanos = new SingleWriterCounter();
   final SingleWriterCounter replayedBatches = new SingleWriterCounter();
+  final SingleWriterCounter jointSteps = new SingleWriterCounter();
+  final SingleWriterCounter jointNanos = new SingleWriterCounter();
   private final SingleWriterCounter outstanding = new SingleWriterCounter();
   private final SingleWriterCounter waitingBytes = new SingleWriterCounter();
 
@@ -21,6 +23,9 @@ public final class GateMetrics {
     Metric.GATE_BARRIER_SECONDS.count(
         registry, () -> (double) barrierNanos.get() / TimeUnit.SECONDS.toNanos(1));
     Metric.GATE_BATCHES_REPLAYED.count(registry, replayedBatches);
+    Metric.JOINT_STEPS.count(registry, jointSteps);
+    Metric.JOINT_SECONDS.count(
+        registry, () -> (double) jointNanos.get() / TimeUnit.SECONDS.toNanos(1));
   }
 
   /** Publishes the state of a gate after a pass. */

@@ -17,30 +17,22 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a {@link KeyedDownstream} in a node, and counts the arrivals that its markers cover. */
-public final class KeyedDownstreamEnd implements GateEnd, Barriers {
-  private final KeyedDownstream<Received> protocol;
+/** Runs a {@link KeyedDownstream} in a node. */
+public final class KeyedDownstreamEnd implements GateEnd, ReplayingEnd {
+  private final KeyedDownstream<CoveredArrivals.Received> protocol;
+  private final CoveredArrivals covered;
   private final GateContext context;
   private final String upstream;
 
-  /** Until the first marker, no arrival and no timer is covered. */
-  private Received covered;
-
-  private long factsTaken;
-  private long rowsTaken;
   private boolean hasStarted;
   private @Nullable Fact outboxEnd;
   private @Nullable OutboxMismatchException mismatch;
-
-  /** The arrivals that the node had received in this incarnation at some time. */
-  private record Received(long facts, long rows, long nanos) {}
 
   KeyedDownstreamEnd(GateContext context, Gate gate) {
     String feedback = gate.feedback().name();
     String to = context.across(gate).getFirst();
     this.context = context;
     this.upstream = to;
-    this.covered = new Received(0, 0, context.nanos().getAsLong() - 1);
     this.protocol =
         new KeyedDownstream<>(
             context.placement(),
@@ -49,6 +41,7 @@ public final class KeyedDownstreamEnd implements GateEnd, Barriers {
             context.stored().rows(),
             context.stored(),
             row -> context.peers().send(to, feedback, row));
+    this.covered = new CoveredArrivals(protocol, context);
   }
 
   @Override
@@ -77,17 +70,13 @@ public final class KeyedDownstreamEnd implements GateEnd, Barriers {
       throw mismatch;
     }
     Optional<StepBatch> batch = protocol.next();
-    Received latest = protocol.covered().orElse(covered);
-    if (!latest.equals(covered)) {
-      covered = latest;
-      context.metrics().barrierNanos.add(context.nanos().getAsLong() - latest.nanos());
-    }
+    covered.update();
     return batch;
   }
 
   @Override
-  public boolean takesManyBatches() {
-    return true;
+  public Optional<StepBatch> takeMore(boolean hasTime) {
+    return hasTime ? take(false) : Optional.empty();
   }
 
   @Override
@@ -123,43 +112,7 @@ public final class KeyedDownstreamEnd implements GateEnd, Barriers {
 
   @Override
   public Barriers barriers() {
-    return this;
-  }
-
-  @Override
-  public int facts(int waiting) {
-    return Math.clamp(covered.facts() - factsTaken, 0, waiting);
-  }
-
-  @Override
-  public int rows(int waiting) {
-    return Math.clamp(covered.rows() - rowsTaken, 0, waiting);
-  }
-
-  @Override
-  public long dueBy(long now) {
-    return covered.nanos();
-  }
-
-  @Override
-  public void took(int facts, int rows) {
-    factsTaken += facts;
-    rowsTaken += rows;
-  }
-
-  @Override
-  public void request(int waitingFacts, int waitingRows, boolean isTimerDue, long now) {
-    if (protocol.mayRequestBarrier()
-        && (isTimerDue || facts(waitingFacts) < waitingFacts || rows(waitingRows) < waitingRows)) {
-      context.metrics().barriers.increment();
-      protocol.requestBarrier(
-          new Received(factsTaken + waitingFacts, rowsTaken + waitingRows, now));
-    }
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return !protocol.mayRequestBarrier();
+    return covered;
   }
 
   @Override
@@ -167,17 +120,12 @@ public final class KeyedDownstreamEnd implements GateEnd, Barriers {
     return protocol.isRecovering();
   }
 
-  /** Whether the node lacks logged batches, which it must {@link #replay} before any step. */
+  @Override
   public boolean mustReplay() {
     return protocol.mustReplay();
   }
 
-  /**
-   * Replays the missing batches. The caller must make the changes durable, load the node's rows
-   * again, and then call {@link #continueAt}.
-   *
-   * @param rows the node's durable rows
-   */
+  @Override
   public void replay(WalSchema schema, DurableRowSource rows, ChangeBuffer changes)
       throws IOException {
     context
@@ -186,7 +134,7 @@ public final class KeyedDownstreamEnd implements GateEnd, Barriers {
         .add(BatchReplay.run(context.placement(), context.node(), schema, rows, protocol, changes));
   }
 
-  /** Repeats the end of the outbox for the end that has the replayed rows. */
+  @Override
   public void continueAt(GateEnd successor) {
     successor.arrived(upstream, Objects.requireNonNull(outboxEnd));
   }

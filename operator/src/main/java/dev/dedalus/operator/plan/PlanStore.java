@@ -156,7 +156,12 @@ public final class PlanStore {
         PlanObject.of(
             blueprint(fetched.protocol(), plan.getSpec().plan(), spec, plan.getSpec().move()),
             new Sizing(
-                routers, routerMicros, now.loadMicrosPerRequest(), predicted, now.nodeImage(), now.transport()),
+                routers,
+                routerMicros,
+                now.loadMicrosPerRequest(),
+                predicted,
+                now.nodeImage(),
+                now.transport()),
             PlanObject.inputs(plan)));
   }
 

@@ -98,7 +98,8 @@ class PlanSelectorTest {
   @Test
   void aPlanThatIsSizedForAnotherTransportRecordsIt() {
     InMemoryProtocol protocol =
-        edited(VOTING + ", workload: {transport: Binary}", VOTING + ", workload: {transport: Http}");
+        edited(
+            VOTING + ", workload: {transport: Binary}", VOTING + ", workload: {transport: Http}");
     keepsRunningPlan(protocol, Verdict.Running.class);
     assertEquals("Http", protocol.deploy().plan().getSpec().current().transport());
     protocol.edit(manifest(VOTING + ", workload: {}"));

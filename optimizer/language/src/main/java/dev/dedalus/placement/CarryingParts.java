@@ -4,6 +4,7 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Rule;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Which parts of a logical node lose what they carry together (docs/internals/recovery.md): those
@@ -35,13 +36,16 @@ public final class CarryingParts {
         .toList();
   }
 
-  /** Whether the processes of a part have WALs and share their group with another process. */
+  /** Whether the processes of a part have WALs, and their group has no common first commit. */
   public static boolean commitsSeparately(Placement placement, Part part) {
+    Optional<Gate> joint = placement.gateAt(part.name()).filter(Gate::isJoint);
+    long members =
+        placement.partsOf(part.component()).stream()
+            .filter(other -> !other.name().equals(part.name()) && isMember(placement, other))
+            .count();
     return placement.program().durable()
         && placement.shards() == 1
-        && (part.partitions() > 1
-            || placement.partsOf(part.component()).stream()
-                .anyMatch(other -> !other.name().equals(part.name()) && isMember(placement, other)))
+        && (joint.isPresent() ? members > 1 : part.partitions() > 1 || members > 0)
         && !KeptRelations.of(placement, part).isEmpty();
   }
 

@@ -61,7 +61,12 @@ public record Gate(
      * Each downstream partition gets only the rows of its keys, and takes its own arrivals after a
      * barrier. The upstream node's messages do not wait (docs/internals/gates.md).
      */
-    KEYED
+    KEYED,
+    /**
+     * Like {@link #KEYED}, but a step with a batch commits atomically in the upstream node and the
+     * partitions that get its rows, and all its messages wait for that commit.
+     */
+    JOINT
   }
 
   public Gate {
@@ -86,9 +91,14 @@ public record Gate(
     return new Gate(from, to, channels, delivery, sealed, toAll, toWal);
   }
 
-  /** Whether the delivery is {@link Delivery#KEYED}. */
+  /** Whether rows go to the partitions of their keys, as at a keyed and at a joint gate. */
   public boolean isKeyed() {
-    return delivery == Delivery.KEYED;
+    return delivery == Delivery.KEYED || isJoint();
+  }
+
+  /** Whether the delivery is {@link Delivery#JOINT}. */
+  public boolean isJoint() {
+    return delivery == Delivery.JOINT;
   }
 
   /** Whether batches can change durable rows, so that the upstream node logs them. */
@@ -138,7 +148,8 @@ public record Gate(
 
   /**
    * The number of the last logged batch that a partition has applied, if any. The upstream node
-   * stores the last that it has deleted from its outbox.
+   * stores the last that it has deleted from its outbox. At a joint gate, it numbers the committed
+   * steps that have changed durable rows of the partition.
    */
   public Relation applied() {
     return stored(APPLIED, List.of(integer("partition"), integer("number")));
@@ -152,7 +163,7 @@ public record Gate(
   /** The relations that the gate adds to the WAL of one of its parts. */
   public List<Relation> storedAt(String part) {
     if (!isLogged()) {
-      return List.of();
+      return isJoint() ? List.of(applied()) : List.of();
     }
     return part.equals(from) ? List.of(applied(), outbox()) : List.of(applied());
   }
@@ -205,7 +216,7 @@ public record Gate(
     return switch (delivery) {
       case ORDERED -> List.of(end());
       case ACKNOWLEDGED -> List.of(end(), taken(), released());
-      case KEYED -> List.of(stream(), feedback());
+      case KEYED, JOINT -> List.of(stream(), feedback());
     };
   }
 

@@ -5,6 +5,7 @@ import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.syntax.Rule;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a part must find again after a crash. A part that keeps nothing needs no disk. */
@@ -22,11 +23,21 @@ public final class KeptRelations {
     return placement.program().durable() ? of(placement, part) : List.of();
   }
 
-  /** Whether the nodes of a part have WALs, for durable relations or for a logged gate. */
+  /** Whether the nodes of a part have WALs, for durable relations or for a gate. */
   public static boolean hasWal(Placement placement, Part part) {
     return !durable(placement, part).isEmpty()
-        || (placement.program().durable()
-            && placement.gateAt(part.name()).filter(Gate::isLogged).isPresent());
+        || (placement.program().durable() && loggingGateAt(placement, part).isPresent());
+  }
+
+  /**
+   * The gate at a part, if its upstream node records what the partitions may lack after a crash.
+   */
+  public static Optional<Gate> loggingGateAt(Placement placement, Part part) {
+    return placement
+        .gateAt(part.name())
+        .filter(gate ->
+            gate.isLogged()
+                || (gate.isJoint() && !durable(placement, placement.part(gate.to())).isEmpty()));
   }
 
   /** The relations that rules carry from step to step, in order of names. */

@@ -6,6 +6,7 @@ import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
+import dev.dedalus.syntax.Term;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -171,7 +172,27 @@ public record Placement(
                 && KeptRelations.hasWal(this, part(gate.to())));
   }
 
-  /** The keyed gate behind which a part is. */
+  /** The joint gate behind which a part is. */
+  public Optional<Gate> jointGateTo(String part) {
+    return keyedGateTo(part).filter(Gate::isJoint);
+  }
+
+  /** Whether the partitions behind a gate take their own arrivals only after a barrier. */
+  public boolean hasBarriers(Gate gate) {
+    return gate.isJoint()
+        ? readsElapsed(part(gate.from())) || readsElapsed(part(gate.to()))
+        : gate.isKeyed();
+  }
+
+  private boolean readsElapsed(Part part) {
+    return readsClock(part)
+        && part.rules().stream()
+            .flatMap(rule -> rule.literals().stream())
+            .filter(literal -> literal.relation().equals(Relation.CLOCK))
+            .anyMatch(literal -> !(literal.arguments().getLast() instanceof Term.Wildcard));
+  }
+
+  /** The keyed or joint gate behind which a part is. */
   public Optional<Gate> keyedGateTo(String part) {
     return gates.stream().filter(gate -> gate.to().equals(part) && gate.isKeyed()).findFirst();
   }

@@ -21,20 +21,23 @@ public record Batching(double inFlight, double requests) {
   /**
    * Returns the batches of a plan.
    *
-   * @param spread the work of the busiest component, relative to that of the plan's busiest node.
-   *     A faster plan needs more requests in flight to saturate it.
+   * @param spread the work of the busiest component, relative to that of the plan's busiest node. A
+   *     faster plan needs more requests in flight to saturate it.
+   * @param stretch the length of a request's path, relative to the unoptimized one. The requests in
+   *     flight are divided among all its hops.
    */
-  public static Batching of(Workload workload, MachineProfile profile, double spread) {
+  public static Batching of(
+      Workload workload, MachineProfile profile, double spread, double stretch) {
     if (workload.concurrency().isPresent()) {
       int inFlight = workload.concurrency().getAsInt();
-      return new Batching(inFlight, StrictMath.pow(inFlight, GROWTH));
+      return new Batching(inFlight, Math.max(1, StrictMath.pow(inFlight / stretch, GROWTH)));
     }
     double unoptimized =
         workload.calls().transport() == ClientTransport.HTTP
             ? StrictMath.pow(CALLS_IN_FLIGHT, GROWTH)
             : profile.outstanding();
     double requests = unoptimized * StrictMath.cbrt(spread);
-    return new Batching(StrictMath.pow(requests, 1 / GROWTH), requests);
+    return new Batching(stretch * StrictMath.pow(requests, 1 / GROWTH), requests);
   }
 
   /**

@@ -75,14 +75,17 @@ public final class EdbRelations {
    * and the EDB alone. They do change, but they have the same rows on all partitions whenever a
    * partition takes arrivals, so they need no key
    * (docs/internals/rewrites.md#partial-partitioning). Behind a keyed gate, the same holds for the
-   * broadcast channels.
+   * broadcast channels. Behind a joint gate, the clock needs no key either.
    *
    * <p>{@link #idbRules} omits the rules that send on {@link SealedChannels}, because the part
    * before the gate assembles and sends those messages.
    */
   public static EdbRelations ofPartitions(Placement placement, Part part) {
-    Set<String> replicated =
-        placement.partitionableGateTo(part.name()).map(Gate::replicated).orElse(Set.of());
+    Set<String> replicated = new HashSet<>();
+    placement.partitionableGateTo(part.name()).map(Gate::replicated).ifPresent(replicated::addAll);
+    if (placement.jointGateTo(part.name()).isPresent() && placement.readsClock(part)) {
+      replicated.add(Relation.CLOCK);
+    }
     return new EdbRelations(placement, part, replicated, SealedChannels.of(placement, part));
   }
 

@@ -39,7 +39,7 @@ public final class GateRecovery {
 
   /** Returns the first violation of the conditions {@code keeps} and {@code batch}. */
   public static Optional<Violation> check(Placement placement, Gate gate) {
-    if (!gate.isKeyed() && !isDurable(placement, gate)) {
+    if (gate.isJoint() || (!gate.isKeyed() && !isDurable(placement, gate))) {
       return Optional.empty();
     }
     GateRecovery recovery = new GateRecovery(placement, gate);
@@ -94,12 +94,7 @@ public final class GateRecovery {
   /** A repair changes the WAL of each process separately, which the gate would take for a loss. */
   private Optional<Violation> repair() {
     String name = placement.part(gate.to()).component();
-    boolean isRepaired =
-        placement.program().component(name).merge().isPresent()
-            || placement.program().components().stream()
-                .flatMap(component -> component.merge().stream())
-                .anyMatch(merge -> merge.cleared().equals(Optional.of(name)));
-    return gate.isLogged() && isRepaired
+    return gate.isLogged() && isRepaired(placement, name)
         ? Optional.of(
             new Violation(
                 CONDITION,
@@ -109,5 +104,13 @@ public final class GateRecovery {
                 "`recovers from peers by merging` changes the rows of `%s`, which a logged gate does not allow"
                     .formatted(name)))
         : Optional.empty();
+  }
+
+  /** Whether a merge replaces or clears the rows of a component outside its steps. */
+  public static boolean isRepaired(Placement placement, String name) {
+    return placement.program().component(name).merge().isPresent()
+        || placement.program().components().stream()
+            .flatMap(component -> component.merge().stream())
+            .anyMatch(merge -> merge.cleared().equals(Optional.of(name)));
   }
 }

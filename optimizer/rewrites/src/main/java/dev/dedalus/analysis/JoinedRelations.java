@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * The occurrences of a part's changing relations, grouped by rule. All occurrences in one rule must
  * agree on the partition key. The heads of sending rules are left out, and so are the rules that
- * read {@link ForgetBounds}.
+ * read {@link ForgetBounds}, and {@link KeylessEvents}.
  */
 final class JoinedRelations {
   private final SequencedMap<String, List<List<Atom>>> rules = new LinkedHashMap<>();
@@ -43,12 +43,14 @@ final class JoinedRelations {
       Part part,
       EdbRelations edb,
       Set<String> told,
+      Set<String> keyless,
       FunctionalDependencies dependencies) {
     for (CheckedRule rule : edb.idbRules()) {
       if (edb.changing(rule).stream().anyMatch(read -> told.contains(read.relation()))) {
         continue;
       }
       List<Atom> atoms = atoms(dependencies.values(placement, part.component(), rule), edb);
+      atoms.removeIf(atom -> keyless.contains(atom.relation()));
       atoms.stream()
           .map(Atom::relation)
           .distinct()

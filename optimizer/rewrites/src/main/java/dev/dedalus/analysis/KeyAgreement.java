@@ -33,7 +33,7 @@ import java.util.TreeSet;
  *       negated literal cannot be part of the key, because the negation would have to search every
  *       partition (S4).
  *   <li>The head has the same key, so a derived fact is already in its partition. Messages are
- *       exempt, because they are routed to their receivers.
+ *       exempt, because they are routed to their receivers. So are {@link KeylessEvents}.
  *   <li>The group of each aggregate determines the key, so one partition has the whole group.
  *   <li>A message that can be derived without an arrival ({@link ArrivalFree}) contains the key, in
  *       the same columns in all rules that can send it in this way. Equal messages then come from
@@ -53,6 +53,7 @@ public final class KeyAgreement {
   private final ArrivalFree arrivalFree;
   private final Map<String, Key> keys;
   private final Set<String> broadcast;
+  private final Set<String> keyless;
 
   private KeyAgreement(
       Placement placement, Part part, Map<String, Key> keys, FunctionalDependencies dependencies) {
@@ -63,6 +64,11 @@ public final class KeyAgreement {
     this.arrivalFree = ArrivalFree.of(placement, part);
     this.keys = keys;
     this.broadcast = ForgetBounds.of(placement, part, keys.keySet());
+    Key none = new Key(List.of());
+    this.keyless =
+        keys.containsValue(none)
+            ? KeylessEvents.of(placement, part, edb, name -> none.equals(keys.get(name)))
+            : Set.of();
   }
 
   /**
@@ -121,7 +127,9 @@ public final class KeyAgreement {
         return Optional.of(disagreement(rule, fixing, literals.get(i)));
       }
     }
-    return head(values, fixing, key);
+    return keyless.contains(rule.rule().head().relation())
+        ? Optional.empty()
+        : head(values, fixing, key);
   }
 
   private Optional<Violation> head(RuleValues values, BodyItem.Literal anchor, List<Integer> key) {

@@ -13,6 +13,7 @@ import dev.dedalus.syntax.Rule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ import java.util.stream.Stream;
  * <p>Relations that rules join, directly or indirectly, form a group. The search picks one relation
  * of each group, and its key consists of every column that can be propagated to the whole group
  * ({@link CarriedKey}). If there is no such column, the search also uses computed keys and {@link
- * FunctionalDependencies}, and takes the first term that reaches the whole group.
+ * FunctionalDependencies}, and takes the first term that reaches the whole group. If that fails
+ * too, it gives {@link KeylessEvents} an empty key, and starts again without them.
  */
 public final class KeyInference {
   private static final int CANDIDATES_MAX = 64;
@@ -43,6 +45,7 @@ public final class KeyInference {
   private final EdbRelations edb;
   private final Map<String, List<String>> fixed;
   private final Set<String> bounds;
+  private final Set<String> keyless;
   private final Supplier<FunctionalDependencies> dependencies;
   private final JoinedRelations plain;
   private Optional<JoinedRelations> depending = Optional.empty();
@@ -53,7 +56,9 @@ public final class KeyInference {
       Placement placement,
       Part part,
       Map<String, List<String>> fixed,
+      Set<String> keyless,
       Supplier<FunctionalDependencies> dependencies) {
+    this.keyless = keyless;
     this.placement = placement;
     this.part = part;
     this.edb = EdbRelations.ofPartitions(placement, part);
@@ -77,10 +82,35 @@ public final class KeyInference {
       Part part,
       Map<String, List<String>> fixed,
       Supplier<FunctionalDependencies> dependencies) {
-    return new KeyInference(placement, part, fixed, dependencies).infer();
+    EdbRelations edb = EdbRelations.ofPartitions(placement, part);
+    Set<String> stated =
+        fixed.containsValue(List.of())
+            ? KeylessEvents.of(placement, part, edb, name -> List.of().equals(fixed.get(name)))
+            : Set.of();
+    AnalysisResult<SortedMap<String, Key>> result =
+        infer(placement, part, fixed, stated, dependencies);
+    if (result instanceof AnalysisResult.Found<?>) {
+      return result;
+    }
+    Set<String> possible =
+        KeylessEvents.of(
+            placement, part, edb, name -> fixed.getOrDefault(name, List.of()).isEmpty());
+    return possible.equals(stated) ? result : infer(placement, part, fixed, possible, dependencies);
+  }
+
+  private static AnalysisResult<SortedMap<String, Key>> infer(
+      Placement placement,
+      Part part,
+      Map<String, List<String>> fixed,
+      Set<String> keyless,
+      Supplier<FunctionalDependencies> dependencies) {
+    Map<String, List<String>> others = new LinkedHashMap<>(fixed);
+    others.keySet().removeAll(keyless);
+    return new KeyInference(placement, part, others, keyless, dependencies).infer();
   }
 
   private AnalysisResult<SortedMap<String, Key>> infer() {
+    keyless.forEach(event -> keys.put(event, new Key(List.of())));
     SequencedSet<String> names = plain.names();
     if (fixed.keySet().equals(names)) {
       fixed.keySet().forEach(relation -> keys.put(relation, new Key(start(relation))));
@@ -109,7 +139,7 @@ public final class KeyInference {
   }
 
   private JoinedRelations joined(FunctionalDependencies known) {
-    return new JoinedRelations(placement, part, edb, bounds, known);
+    return new JoinedRelations(placement, part, edb, bounds, keyless, known);
   }
 
   private JoinedRelations depending() {
@@ -233,7 +263,7 @@ public final class KeyInference {
    */
   public static List<Map.Entry<String, String>> others(
       Placement placement, Part part, Supplier<FunctionalDependencies> dependencies) {
-    KeyInference inference = new KeyInference(placement, part, Map.of(), dependencies);
+    KeyInference inference = new KeyInference(placement, part, Map.of(), Set.of(), dependencies);
     SequencedSet<Map.Entry<String, String>> found = new LinkedHashSet<>();
     for (String seed : inference.plain.names()) {
       if (inference.edb.isArrival(seed)) {

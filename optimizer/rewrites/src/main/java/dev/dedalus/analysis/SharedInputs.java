@@ -9,6 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Checks the inputs that one role of the unoptimized node gets in the steps of another: a periodic
@@ -47,6 +49,13 @@ public final class SharedInputs {
                 rule.id()
                     + " depends on the clock in the steps of every role; join the clock with"
                     + " a request, a message or a timer"));
+  }
+
+  /** Returns the relations that the clock can change without a request, a message or a timer. */
+  public static Set<String> clockViews(EdbRelations edb) {
+    return triggeredBy(Relation.CLOCK, Set.of(), edb).stream()
+        .map(SharedInputs::head)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** The rules that depend on an input, and can fire if only shared inputs arrive. */

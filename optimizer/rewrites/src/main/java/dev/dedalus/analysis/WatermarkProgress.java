@@ -39,7 +39,12 @@ public final class WatermarkProgress {
     this.edb = EdbRelations.ofPartitions(watermarks.placement(), remainder);
     this.joined =
         new JoinedRelations(
-            watermarks.placement(), remainder, edb, Set.of(), FunctionalDependencies.NONE);
+            watermarks.placement(),
+            remainder,
+            edb,
+            Set.of(),
+            Set.of(),
+            FunctionalDependencies.NONE);
   }
 
   /** Returns the first violation, given keys on which the remaining rules agree. */

@@ -55,20 +55,34 @@ final class AsymmetricCheck implements StepCheck {
   /** Checks the variant with a keyed gate (docs/internals/gates.md#keyed-decoupling). */
   static VerifiedStep checkKeyed(PartView view, StatedStep step) throws UnprovenException {
     Halves halves = Halves.of(view, step);
-    halves.requireReadsNothing(halves.moves(), halves.stays());
-    Set<String> periodic = halves.read(halves.stays(), view::isUnkeyedTimer);
-    periodic.remove(Relation.STOPPING);
-    requireOwnTimers(halves, periodic);
-    halves.requireOwnMessages();
+    Set<String> shared = requireKeyedHalves(halves);
     if (!halves.read(halves.stays(), name -> view.is(name, Relation.Kind.CLOCK)).isEmpty()) {
       throw UnprovenException.of("clock", "the remaining rules read the clock");
     }
-    Set<String> shared = halves.shared();
-    shared.addAll(periodic);
-    Set<String> derived = halves.returned();
-    if (shared.isEmpty() && derived.isEmpty()) {
+    if (shared.isEmpty() && halves.returned().isEmpty()) {
       throw UnprovenException.of("step", "the remaining rules read nothing from the moved rules");
     }
+    return keyed(halves, step, shared, Gate.Delivery.KEYED);
+  }
+
+  /** Checks the halves at a keyed or joint gate, and returns the arrivals that pass it. */
+  static Set<String> requireKeyedHalves(Halves halves) throws UnprovenException {
+    halves.requireReadsNothing(halves.moves(), halves.stays());
+    Set<String> periodic = halves.read(halves.stays(), halves.view()::isUnkeyedTimer);
+    periodic.remove(Relation.STOPPING);
+    requireOwnTimers(halves, periodic);
+    halves.requireOwnMessages();
+    Set<String> shared = halves.shared();
+    shared.addAll(periodic);
+    return shared;
+  }
+
+  /** Builds a keyed or joint gate, through which nothing may pass because of the clock alone. */
+  static VerifiedStep keyed(
+      Halves halves, StatedStep step, Set<String> shared, Gate.Delivery delivery)
+      throws UnprovenException {
+    PartView view = halves.view();
+    Set<String> derived = halves.returned();
     GateSpan span = GateSpan.of(view, step, halves.into(), shared, derived);
     Placement gated =
         span.placement(
@@ -76,7 +90,7 @@ final class AsymmetricCheck implements StepCheck {
             halves.parts(span.receiving(), span.sending()),
             halves.into(),
             view.part().name(),
-            Gate.Delivery.KEYED);
+            delivery);
     List<Gate> gates = new ArrayList<>(gated.gates());
     Gate gate = classified(gated, gates.removeLast(), span, step);
     gates.add(gate);
@@ -90,7 +104,9 @@ final class AsymmetricCheck implements StepCheck {
     evidence.put("shared", List.copyOf(shared));
     evidence.put("forwarded", List.copyOf(derived));
     evidence.put("broadcast", List.copyOf(gate.broadcast()));
-    evidence.put("logged", List.copyOf(gate.logged()));
+    if (!gate.isJoint()) {
+      evidence.put("logged", List.copyOf(gate.logged()));
+    }
     return new VerifiedStep(gated.withGates(gates), evidence);
   }
 
@@ -110,7 +126,7 @@ final class AsymmetricCheck implements StepCheck {
       }
       broadcast.add(channel);
     }
-    return gate.with(broadcast, check.logged());
+    return gate.with(broadcast, gate.isJoint() ? new TreeSet<>() : check.logged());
   }
 
   /**

@@ -20,6 +20,7 @@ import dev.dedalus.value.Sha256;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -63,7 +64,7 @@ final class DerivedPlan {
     json.set("keeps", texts(kept));
     json.put(
         "durable",
-        !kept.isEmpty() || placement.gateAt(part.name()).filter(Gate::isLogged).isPresent());
+        !kept.isEmpty() || placement.gateAt(part.name()).filter(this::needsWal).isPresent());
     json.set("rules", texts(part.rules().stream().map(CheckedRule::id).toList()));
     return json;
   }
@@ -112,7 +113,7 @@ final class DerivedPlan {
       ObjectNode json = JSON.objectNode().put("from", gate.from()).put("to", gate.to());
       json.set("channels", texts(gate.channels()));
       if (gate.delivery() != Gate.Delivery.ORDERED) {
-        json.put("delivery", gate.isKeyed() ? "keyed" : "acknowledged");
+        json.put("delivery", gate.delivery().name().toLowerCase(Locale.ROOT));
       }
       if (!gate.broadcast().isEmpty()) {
         json.set("broadcast", texts(gate.broadcast()));
@@ -256,5 +257,10 @@ final class DerivedPlan {
     ArrayNode list = JSON.arrayNode();
     texts.forEach(list::add);
     return list;
+  }
+
+  /** A coordinator records the commits of partitions that have durable rows. */
+  private boolean needsWal(Gate gate) {
+    return gate.isLogged() || (gate.isJoint() && !kept(placement.part(gate.to())).isEmpty());
   }
 }

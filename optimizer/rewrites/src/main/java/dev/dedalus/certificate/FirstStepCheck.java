@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -83,7 +84,17 @@ final class FirstStepCheck {
       List<Part> parts = after.partsOf(component.name());
       List<FirstStepCheck> checks =
           parts.stream().map(part -> new FirstStepCheck(after, component, part)).toList();
-      if (checks.stream().mapToInt(FirstStepCheck::groupMembers).sum() < 2
+      // The two parts at a joint gate commit their first step together.
+      int commits = 0;
+      for (FirstStepCheck one : checks) {
+        Optional<Gate> joint = after.gateAt(one.part.name()).filter(Gate::isJoint);
+        if (joint.isEmpty()) {
+          commits += one.groupMembers();
+        } else if (joint.get().from().equals(one.part.name())) {
+          commits++;
+        }
+      }
+      if (commits < 2
           || checks.stream()
               .allMatch(one -> one.lost.isEmpty() && one.varying.isEmpty() && !one.readsClock)) {
         continue;

@@ -4,8 +4,10 @@ import dev.dedalus.certificate.gates.GateCheck;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.Relation;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Checks where a gate may be, and which steps may change a part at a gate. Co-hash partitioning
@@ -34,7 +36,11 @@ final class GatePosition {
     }
     Optional<Gate> keyed = placement.keyedGateTo(part.name());
     if (keyed.isPresent() && BEHIND_KEYED.contains(step.rewrite())) {
-      return new PartView(placement, part, keyed.get().broadcast());
+      Set<String> keyless = new TreeSet<>(keyed.get().broadcast());
+      if (keyed.get().isJoint() && placement.readsClock(part)) {
+        keyless.add(Relation.CLOCK);
+      }
+      return new PartView(placement, part, keyless);
     }
     if (at.isPresent()) {
       Gate gate = at.get();

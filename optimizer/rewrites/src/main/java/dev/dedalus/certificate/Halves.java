@@ -38,7 +38,10 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
     for (CheckedRule rule : view.rules()) {
       (moving.contains(rule.id()) ? moves : stays).add(rule);
     }
-    view.requireUnpinned(moves);
+    boolean isCoordinator = step.rewrite().equals(JointCheck.REWRITE);
+    if (!isCoordinator) {
+      view.requireUnpinned(moves);
+    }
     for (CheckedRule moved : moves) {
       for (CheckedRule staying : stays) {
         if (moved.generatingStep() > 0 && moved.generatingStep() == staying.generatingStep()) {
@@ -47,7 +50,9 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
         }
       }
     }
-    view.requireNoIncarnation(moves);
+    if (!isCoordinator) {
+      view.requireNoIncarnation(moves);
+    }
     requireNoForwarder(view, moves);
     return new Halves(view, into, stays, moves);
   }
@@ -92,7 +97,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
             "step", "\"" + step.component() + "\" has no rule " + id + " to move");
       }
     }
-    if (moving.isEmpty()) {
+    if (moving.isEmpty() && !step.rewrite().equals(JointCheck.REWRITE)) {
       throw UnprovenException.of("step", "the step moves no rule");
     }
     for (CheckedRule implied : view.rules()) {

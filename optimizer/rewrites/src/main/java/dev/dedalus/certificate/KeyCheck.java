@@ -107,10 +107,12 @@ final class KeyCheck implements StepCheck {
             .filter(rule -> everywhere.stream().noneMatch(rule::reads))
             .toList();
     StartingFacts facts = new StartingFacts(view);
+    Set<String> keyless = KeylessCheck.events(view, keys);
     for (CheckedRule rule : rules) {
       RuleKey key = RuleKey.of(view, rule, keys, dependencies);
       key.requireBodyAgreement();
-      if (!local.contains(rule.rule().head().relation())) {
+      String head = rule.rule().head().relation();
+      if (!local.contains(head) && !keyless.contains(head)) {
         key.requireHeadAgreement();
       }
       if (rule.rule().kind() == Rule.Kind.SEND && facts.mayFire(rule) && !mayRepeat(view, rule)) {

@@ -53,8 +53,13 @@ final class KnownConstructs {
     if (step.rewrite().equals("role-decoupling") && !changed.reads(Relation.BUDGET)) {
       return; // Its own check covers the clock.
     }
-    if (step.rewrite().equals("keyed-decoupling")
-        && !reads(placement, changed, Relation.Kind.SIGNAL)) {
+    boolean coversClock =
+        switch (step.rewrite()) {
+          case "keyed-decoupling", JointCheck.REWRITE -> true;
+          case "co-hash-partitioning" -> placement.jointGateTo(changed.name()).isPresent();
+          default -> false;
+        };
+    if (coversClock && !reads(placement, changed, Relation.Kind.SIGNAL)) {
       return; // Likewise.
     }
     // The proofs of these rewrites hold whichever inputs the remaining rules get in a tick.

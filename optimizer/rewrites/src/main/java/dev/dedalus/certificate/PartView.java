@@ -149,6 +149,13 @@ final class PartView {
 
   /** Requires that no given rule reads {@code incarnation}, directly or through EDB rules (S7). */
   void requireNoIncarnation(List<CheckedRule> rules) throws UnprovenException {
+    CheckedRule rule = firstWithIncarnation(rules).orElse(null);
+    if (rule != null) {
+      throw UnprovenException.head("S7", rule, rule.id() + " depends on `incarnation`");
+    }
+  }
+
+  Optional<CheckedRule> firstWithIncarnation(List<CheckedRule> rules) {
     Set<String> telling = new TreeSet<>();
     int before;
     do {
@@ -159,11 +166,7 @@ final class PartView {
         }
       }
     } while (telling.size() > before);
-    for (CheckedRule rule : rules) {
-      if (tells(rule, telling)) {
-        throw UnprovenException.head("S7", rule, rule.id() + " depends on `incarnation`");
-      }
-    }
+    return rules.stream().filter(rule -> tells(rule, telling)).findFirst();
   }
 
   private boolean tells(CheckedRule rule, Set<String> telling) {

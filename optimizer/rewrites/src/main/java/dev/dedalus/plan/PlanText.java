@@ -105,9 +105,10 @@ public final class PlanText {
               case ORDERED -> "gate";
               case ACKNOWLEDGED -> "acknowledged gate";
               case KEYED -> "keyed gate";
+              case JOINT -> "joint gate";
             };
         out.append("  ").append(kind).append(" from ").append(gate.from());
-        out.append(": ").append(channels);
+        out.append(channels.isEmpty() ? "" : ": ").append(channels);
         if (!gate.sealed().isEmpty()) {
           out.append(", which seals ").append(String.join(", ", gate.sealed()));
         }

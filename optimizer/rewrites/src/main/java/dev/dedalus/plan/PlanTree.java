@@ -15,6 +15,7 @@ import dev.dedalus.semantics.contract.ServiceContract;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.value.Value;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -159,7 +160,7 @@ final class PlanTree {
       entry.put("to", gate.to());
       StepTree.texts(entry.putArray("channels"), List.copyOf(gate.channels()));
       if (gate.delivery() != Gate.Delivery.ORDERED) {
-        entry.put("delivery", gate.isKeyed() ? "keyed" : "acknowledged");
+        entry.put("delivery", gate.delivery().name().toLowerCase(Locale.ROOT));
       }
       if (!gate.broadcast().isEmpty()) {
         StepTree.texts(entry.putArray("broadcast"), List.copyOf(gate.broadcast()));

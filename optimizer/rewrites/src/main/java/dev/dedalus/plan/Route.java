@@ -52,11 +52,11 @@ public record Route(String relation, String from, String to, Kind kind, List<Str
     }
   }
 
-  /** Whether the messages are own arrivals of a part behind a keyed gate. */
+  /** Whether the messages are own arrivals of a part behind a gate with barriers. */
   public boolean waitsForBarrier(Placement placement) {
     return placement
         .keyedGateTo(to)
-        .filter(gate -> !gate.channels().contains(relation))
+        .filter(gate -> placement.hasBarriers(gate) && !gate.channels().contains(relation))
         .isPresent();
   }
 }

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 
 /**
  * Protects the components that read {@code self::clock} from all rewrites except those for shards
- * and {@link RoleDecoupling} and {@link KeyedDecoupling}, which have their own conditions. The
- * clock accompanies every arrival, so it joins all of them, and two processes would read two
- * clocks.
+ * and {@link RoleDecoupling}, {@link KeyedDecoupling} and {@link JointDecoupling}, which have their
+ * own conditions. The clock accompanies every arrival, so it joins all of them, and two processes
+ * would read two clocks.
  *
  * <p>The {@link Relation#SIGNALS} are inputs of one process that can come in any tick, or never.
  * They also allow the rewrites after which the rules that stay behave as before for every input,
@@ -71,7 +71,12 @@ final class ClockReaders {
     boolean isAllowed =
         isRelay(step)
             || (ALLOWED_BESIDE_SIGNALS.contains(step.rewrite()) && !part.reads(Relation.BUDGET));
-    if (step.rewrite().equals(KeyedDecoupling.NAME)) {
+    boolean isBehindCoordinator =
+        step.rewrite().equals("co-hash-partitioning")
+            && placement.jointGateTo(part.name()).isPresent();
+    if (step.rewrite().equals(KeyedDecoupling.NAME)
+        || step.rewrite().equals(JointDecoupling.NAME)
+        || isBehindCoordinator) {
       return Relation.SIGNALS.stream().anyMatch(name -> placement.readsSignal(part, name));
     }
     return (placement.readsClock(part) && !step.rewrite().equals(RoleDecoupling.NAME))

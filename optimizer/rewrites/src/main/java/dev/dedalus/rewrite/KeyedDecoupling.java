@@ -55,46 +55,57 @@ final class KeyedDecoupling implements Rewrite.GatedDecoupling {
   public Verdict precondition(Placement placement, Step step) {
     try {
       Split split = Split.of(placement, step);
-      require(
-          step,
-          Independence.dependence(split.moves(), split.stays(), split.edb())
-              .or(() -> AsymmetricDecoupling.timerOfBoth(split, periodicTimers(split)))
-              .or(() -> SharedMessage.of(split))
-              .or(() -> downstreamClock(split)));
-      requireCrossing(split, step);
-      // The number only names the generated rules.
-      Placement after = rewrite(placement, step, Integer.MAX_VALUE);
-      Gate gate = after.gates().getLast();
-      Optional<Violation> clock =
-          SharedInputs.checkClock(EdbRelations.of(after, after.part(gate.from())));
-      if (clock.isPresent()) {
-        return GeneratedRuleNames.replace(RefusedException.of(step, clock.get()).refusal(), after);
+      require(step, halves(split).or(() -> downstreamClock(split)));
+      if (arrivals(split).isEmpty() && split.returned().isEmpty()) {
+        throw RefusedException.wrongStep(
+            step,
+            "the remaining rules read nothing from the moved rules: use a decoupling without a gate");
       }
-      SequencedMap<String, List<String>> claims = split.claims();
-      claims.put("shared", List.copyOf(arrivals(split)));
-      claims.put("forwarded", List.copyOf(split.returned()));
-      claims.put("broadcast", List.copyOf(gate.broadcast()));
-      claims.put("logged", List.copyOf(gate.logged()));
-      return new Evidence(claims);
+      return evidence(split, step, arrivals(split), Gate.Delivery.KEYED);
     } catch (RefusedException refused) {
       return refused.refusal();
     }
   }
 
-  private static void require(Step step, Optional<Violation> violation) throws RefusedException {
+  /** Checks what keyed and joint gates both require of the two halves. */
+  static Optional<Violation> halves(Split split) {
+    return Independence.dependence(split.moves(), split.stays(), split.edb())
+        .or(() -> AsymmetricDecoupling.timerOfBoth(split, periodicTimers(split)))
+        .or(() -> SharedMessage.of(split));
+  }
+
+  /** Checks the step's keys and the upstream node's use of the clock, and returns the claims. */
+  static Verdict evidence(Split split, Step step, Set<String> inputs, Gate.Delivery delivery)
+      throws RefusedException {
+    requireBroadcasts(split, step, inputs);
+    // The number only names the generated rules.
+    Placement after = gated(split, step, Integer.MAX_VALUE, inputs, delivery);
+    Gate gate = after.gates().getLast();
+    Optional<Violation> clock =
+        SharedInputs.checkClock(EdbRelations.of(after, after.part(gate.from())));
+    if (clock.isPresent()) {
+      return GeneratedRuleNames.replace(RefusedException.of(step, clock.get()).refusal(), after);
+    }
+    SequencedMap<String, List<String>> claims = split.claims();
+    claims.put("shared", List.copyOf(inputs));
+    claims.put("forwarded", List.copyOf(split.returned()));
+    claims.put("broadcast", List.copyOf(gate.broadcast()));
+    if (!gate.isJoint()) {
+      claims.put("logged", List.copyOf(gate.logged()));
+    }
+    return new Evidence(claims);
+  }
+
+  static void require(Step step, Optional<Violation> violation) throws RefusedException {
     if (violation.isPresent()) {
       throw RefusedException.of(step, violation.get());
     }
   }
 
-  private static void requireCrossing(Split split, Step step) throws RefusedException {
-    Set<String> crossing = arrivals(split);
+  private static void requireBroadcasts(Split split, Step step, Set<String> inputs)
+      throws RefusedException {
+    Set<String> crossing = new TreeSet<>(inputs);
     crossing.addAll(split.returned());
-    if (crossing.isEmpty()) {
-      throw RefusedException.wrongStep(
-          step,
-          "the remaining rules read nothing from the moved rules: use a decoupling without a gate");
-    }
     for (Map.Entry<String, List<String>> key : step.keys().entrySet()) {
       if (!crossing.contains(key.getKey()) || !key.getValue().isEmpty()) {
         throw RefusedException.wrongStep(
@@ -125,7 +136,7 @@ final class KeyedDecoupling implements Rewrite.GatedDecoupling {
   }
 
   /** The arrivals that reach the remaining rules through the gate. */
-  private static Set<String> arrivals(Split split) {
+  static Set<String> arrivals(Split split) {
     Set<String> arrivals = periodicTimers(split);
     arrivals.addAll(split.shared());
     return arrivals;
@@ -134,16 +145,26 @@ final class KeyedDecoupling implements Rewrite.GatedDecoupling {
   @Override
   public Placement rewrite(Placement placement, Step step, int number) {
     Split split = Admissible.split(placement, step);
+    return gated(split, step, number, arrivals(split), Gate.Delivery.KEYED);
+  }
+
+  /**
+   * Returns the placement with the gate.
+   *
+   * @param inputs the relations that pass the gate although no rule derives them
+   */
+  static Placement gated(
+      Split split, Step step, int number, Set<String> inputs, Gate.Delivery delivery) {
     Placement gated =
         GatedParts.of(
-            placement,
+            split.placement(),
             split,
             step,
             number,
             split.part().name(),
-            arrivals(split),
+            inputs,
             split.returned(),
-            Gate.Delivery.KEYED);
+            delivery);
     List<Gate> gates = new ArrayList<>(gated.gates());
     Gate gate = gates.removeLast();
     GateDataflow flow = GateDataflow.of(gated, gate);
@@ -152,7 +173,7 @@ final class KeyedDecoupling implements Rewrite.GatedDecoupling {
         flow.isEvent(channel)
             && gated.relation(split.part().component(), channel).orElseThrow().arity() > 0);
     step.keys().keySet().forEach(relation -> broadcast.add(gate.from() + "::" + relation));
-    gates.add(gate.with(broadcast, flow.loggedChannels()));
+    gates.add(gate.with(broadcast, gate.isJoint() ? new TreeSet<>() : flow.loggedChannels()));
     return gated.withGates(gates);
   }
 }

@@ -26,6 +26,7 @@ public final class RewriteCatalogue {
           new StateMachineDecoupling(),
           new AsymmetricDecoupling(),
           new KeyedDecoupling(),
+          new JointDecoupling(),
           new CoHashPartitioning(),
           new WatermarkPartitioning(),
           new PartialPartitioning(),

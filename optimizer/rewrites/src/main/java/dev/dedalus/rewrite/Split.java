@@ -47,12 +47,14 @@ record Split(
    *     name for the new part is invalid or taken
    */
   static Split of(Placement placement, Step step) throws RefusedException {
+    // A coordinator is a single node of the restart group, and may only forward inputs.
+    boolean isCoordinator = step.rewrite().equals(JointDecoupling.NAME);
     Part part = WholePart.of(placement, step);
     requireName(placement, step);
     EdbRelations edb = EdbRelations.of(placement, part);
     Set<String> ids = new HashSet<>(step.rules());
-    requireMovable(part, edb, step);
-    if (ids.isEmpty()) {
+    requireMovable(part, edb, step, isCoordinator);
+    if (ids.isEmpty() && !isCoordinator) {
       throw RefusedException.wrongStep(step, "a decoupling must name the rules to move");
     }
     addImpliedRules(part, ids);
@@ -62,7 +64,9 @@ record Split(
     for (CheckedRule rule : edb.idbRules()) {
       (ids.contains(rule.id()) ? moves : stays).add(rule);
     }
-    requireNoIncarnation(edb, step, moves);
+    if (!isCoordinator) {
+      requireNoIncarnation(edb, step, moves);
+    }
     requireNoForwarder(placement, step, moves);
     return new Split(placement, part, edb, stays, moves);
   }
@@ -99,7 +103,7 @@ record Split(
     }
   }
 
-  private static void requireMovable(Part part, EdbRelations edb, Step step)
+  private static void requireMovable(Part part, EdbRelations edb, Step step, boolean isCoordinator)
       throws RefusedException {
     Map<String, CheckedRule> written = new HashMap<>();
     for (CheckedRule rule : part.rules()) {
@@ -112,18 +116,19 @@ record Split(
       if (rule == null) {
         throw RefusedException.wrongStep(step, "part \"" + part.name() + "\" has no rule " + id);
       }
-      requireMovable(rule, edb, step);
+      requireMovable(rule, edb, step, isCoordinator);
     }
   }
 
-  private static void requireMovable(CheckedRule rule, EdbRelations edb, Step step)
+  private static void requireMovable(
+      CheckedRule rule, EdbRelations edb, Step step, boolean isCoordinator)
       throws RefusedException {
     String id = rule.id();
     if (edb.isEdbRule(rule)) {
       throw RefusedException.wrongStep(
           step, id + " derives a constant relation and cannot move: every part has its own copy");
     }
-    if (rule.rule().kind() != Rule.Kind.NOW && edb.changing(rule).isEmpty()) {
+    if (!isCoordinator && rule.rule().kind() != Rule.Kind.NOW && edb.changing(rule).isEmpty()) {
       throw RefusedException.of(
           step,
           Violation.ofHead(

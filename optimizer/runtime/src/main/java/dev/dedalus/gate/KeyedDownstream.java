@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  *
  * @param <A> how the host describes all arrivals that it has received up to some moment
  */
-public final class KeyedDownstream<A> {
+public final class KeyedDownstream<A> implements BarrierRequests<A> {
   private final BatchCodec codec;
   private final AppliedNumber applied;
   private final Journal journal;
@@ -95,11 +95,12 @@ public final class KeyedDownstream<A> {
       case MARKER -> queue(new Item(0, List.of()));
       case RESENT -> assemble(message).ifPresent(this::resent);
       case OUTBOX_END -> endOutbox(number);
-      case TAKEN, BARRIER, RECOVERED -> require(false, kind, number);
+      case TAKEN, BARRIER, RECOVERED, CLOCK, JOIN, VOTE, COMMIT, PING, PONG ->
+          require(false, kind, number);
     }
   }
 
-  private static void require(boolean isExpected, MessageKind kind, long number) {
+  static void require(boolean isExpected, MessageKind kind, long number) {
     if (!isExpected) {
       throw new IllegalStateException(
           "gate: received the unexpected message %s %d".formatted(kind, number));
@@ -205,18 +206,18 @@ public final class KeyedDownstream<A> {
     }
   }
 
-  /** Whether the partition has taken its first batch, and awaits no marker. */
+  @Override
   public boolean mayRequestBarrier() {
     return taken > 0 && awaited.isEmpty();
   }
 
-  /** Asks for a marker that will cover these arrivals. */
+  @Override
   public void requestBarrier(A arrivals) {
     awaited = Optional.of(arrivals);
     feedback.accept(MessageKind.BARRIER.feedback(0));
   }
 
-  /** The arrivals that the latest marker covers. Steps may take these, and no others. */
+  @Override
   public Optional<A> covered() {
     return covered;
   }

@@ -124,9 +124,7 @@ public final class KeyedUpstream {
       lane.applied = number;
       recovering--;
     } else {
-      throw new IllegalStateException(
-          "gate: partition %d sent the unexpected message %s %d"
-              .formatted(partition, kind, number));
+      throw kind.unexpectedFrom(partition, number);
     }
   }
 
@@ -184,9 +182,7 @@ public final class KeyedUpstream {
   }
 
   private void send(int partition, MessageKind kind, long number, List<BytesValue> chunks) {
-    for (int index = 0; index < chunks.size(); index++) {
-      streams.send(partition, kind.chunk(number, index + 1 < chunks.size(), chunks.get(index)));
-    }
+    kind.chunks(number, chunks, row -> streams.send(partition, row));
   }
 
   private void trim() {

@@ -5,12 +5,13 @@ import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.BytesValue;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The first column of the messages at a keyed gate. The ordinals are part of the peer protocol. */
 public enum MessageKind {
   /** A chunk of a batch. Its number is that of the outbox, or 0 if it has no logged row. */
   BATCH,
-  /** The answer to a {@link #BARRIER}. */
+  /** The answer to a {@link #BARRIER}. At a joint gate, its number is as in {@link #COMMIT}. */
   MARKER,
   /** A chunk of the outbox, with its batch's number. */
   RESENT,
@@ -21,7 +22,22 @@ public enum MessageKind {
   /** Asks for a {@link #MARKER}. */
   BARRIER,
   /** The partition has durably applied the whole outbox. */
-  RECOVERED;
+  RECOVERED,
+  /** The {@code wall} of the next {@link #JOIN}, if that step reads the clock. */
+  CLOCK,
+  /**
+   * Asks a partition to run the batches since the last one as a joint step. The number is its
+   * {@code elapsed}.
+   */
+  JOIN,
+  /** The partition has run the step. The number is that of its durable prepared changes, or 0. */
+  VOTE,
+  /** The joint step has committed. The number is the coordinator's {@code elapsed}. */
+  COMMIT,
+  /** The coordinator's heartbeat. */
+  PING,
+  /** The answer to a {@link #PING}. */
+  PONG;
 
   private static final List<MessageKind> ALL = List.of(values());
 
@@ -47,6 +63,18 @@ public enum MessageKind {
   /** Returns a row of {@link Gate#stream}. */
   Row chunk(long number, boolean hasMore, BytesValue bytes) {
     return Row.of(code(), Value.of(number), Value.of(hasMore), bytes);
+  }
+
+  /** Passes on one row of {@link Gate#stream} for each chunk of a batch. */
+  void chunks(long number, List<BytesValue> chunks, Consumer<Row> to) {
+    for (int index = 0; index < chunks.size(); index++) {
+      to.accept(chunk(number, index + 1 < chunks.size(), chunks.get(index)));
+    }
+  }
+
+  IllegalStateException unexpectedFrom(int partition, long number) {
+    return new IllegalStateException(
+        "gate: partition %d sent the unexpected message %s %d".formatted(partition, this, number));
   }
 
   private Value code() {

@@ -12,6 +12,18 @@
  *                                  &lt;--  TAKEN        once for each pass
  * </pre>
  *
+ * A joint gate uses the same channels (docs/internals/joint-steps.md):
+ *
+ * <pre>
+ * coordinator                           partition
+ *    OUTBOX_END                    --&gt;               after each start
+ *                                  &lt;--  RECOVERED
+ *    BATCH, CLOCK, JOIN            --&gt;               it runs the step, and freezes
+ *                                  &lt;--  VOTE         after its changes are prepared
+ *    COMMIT                        --&gt;               after the coordinator's write
+ *                                  &lt;--  TAKEN        after its own
+ * </pre>
+ *
  * The host of each end must deliver messages in order, and send them only after the changes that
  * the end has passed to its {@link dev.dedalus.gate.Journal} are durable, together with those of
  * the steps so far. Both ends are created again for each incarnation of their restart group.

@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -32,7 +33,9 @@ enum GateKind {
   /** A keyed gate without a log. */
   KEYED("keyed-decoupling"),
   /** A keyed gate with a log. */
-  LOGGED("keyed-decoupling");
+  LOGGED("keyed-decoupling"),
+  /** A gate whose batches commit atomically. */
+  JOINT("joint-decoupling");
 
   private static final int CUTS_MAX = 12;
 
@@ -48,6 +51,12 @@ enum GateKind {
     List<Step> cuts = new ArrayList<>();
     start.placement().parts().forEach(part -> cuts.addAll(cuts(start.placement(), part, random)));
     Collections.shuffle(cuts, random);
+    if (this == JOINT) {
+      start
+          .placement()
+          .parts()
+          .forEach(part -> cuts.addAll(0, rareCuts(start.placement(), part, random)));
+    }
     Optional<Replay> whole = Optional.empty();
     for (Step cut : cuts.subList(0, Math.min(cuts.size(), CUTS_MAX))) {
       Optional<Replay> gated = then(start, cut).filter(next -> isKindOf(next.placement()));
@@ -84,7 +93,7 @@ enum GateKind {
           spread
               .apply("partial-partitioning", gate.to())
               .or(() -> spread.apply("co-hash-partitioning", gate.from()));
-      case KEYED, LOGGED ->
+      case KEYED, LOGGED, JOINT ->
           spread
               .apply("co-hash-partitioning", gate.to())
               .or(() -> spread.apply("watermark-partitioning", gate.to()));
@@ -114,6 +123,32 @@ enum GateKind {
       }
     }
     return List.copyOf(steps);
+  }
+
+  /** Cuts that move all rules without the keyed arrivals, and broadcast some other requests. */
+  private List<Step> rareCuts(Placement placement, Part part, SplittableRandom random) {
+    if (!FailurePathText.KEYED.stream().allMatch(part::reads)) {
+      return List.of();
+    }
+    EdbRelations edb = EdbRelations.of(placement, part);
+    List<CheckedRule> moved =
+        edb.idbRules().stream()
+            .filter(rule -> !rule.implied() && !rule.rule().head().relation().equals("live"))
+            .filter(rule ->
+                withInputs(part, List.of(rule)).stream()
+                    .noneMatch(input -> FailurePathText.KEYED.stream().anyMatch(input::reads)))
+            .toList();
+    List<Step> steps = new ArrayList<>();
+    for (List<String> broadcast :
+        List.of(List.<String>of(), List.of("scan"), List.of("bar"), List.of("bar", "scan"))) {
+      SortedMap<String, List<String>> keys = new TreeMap<>();
+      broadcast.forEach(request -> keys.put(request, List.of()));
+      steps.add(
+          Step.moving(rewrite, part.name(), moved.stream().map(CheckedRule::id).toList(), "moved")
+              .withKeys(keys));
+    }
+    Collections.shuffle(steps, random);
+    return steps;
   }
 
   /** The replies that need only upstream relations, and can therefore overtake a batch. */

@@ -66,7 +66,8 @@ class GatedProtocolsTest {
     Totals totals = new Totals();
     List<Long> failed = new ArrayList<>();
     for (long seed : seeds) {
-      String text = text(seed);
+      String text =
+          kind == GateKind.JOINT && seed % 3 > 0 ? FailurePathText.of(seed, false) : text(seed);
       try {
         kind.anyPlan(Programs.checked(text).logged(), new SplittableRandom(seed))
             .ifPresent(plan -> compare(seed, plan, totals));

@@ -45,7 +45,7 @@ public final class ExplanationPage {
     if (!notes.isEmpty()) {
       body.add(note("Shards", String.join(" ", notes)));
     }
-    List<String> gates = GateNotes.of(plan.plan().placement());
+    List<String> gates = GateNotes.of(plan.shown());
     if (!gates.isEmpty()) {
       body.add(note("Gates", String.join(" ", gates)));
     }

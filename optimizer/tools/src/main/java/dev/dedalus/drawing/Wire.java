@@ -65,7 +65,12 @@ record Wire(String from, String to, Optional<Gate> gate, List<Channel> channels)
   }
 
   private Optional<String> through() {
-    return gate.map(one -> one.isKeyed() ? "through a keyed gate" : "through a gate");
+    return gate.map(one ->
+        switch (one.delivery()) {
+          case ORDERED, ACKNOWLEDGED -> "through a gate";
+          case KEYED -> "through a keyed gate";
+          case JOINT -> "through a joint gate";
+        });
   }
 
   private static void others(List<Channel> hidden, List<Line> lines) {

@@ -32,13 +32,17 @@ public final class PartNames {
             .rule()
             .head()
             .relation();
-    Set<String> taken = new HashSet<>();
-    placement.parts().forEach(other -> taken.add(other.name()));
-    placement.program().components().stream().map(Component::name).forEach(taken::add);
     // The name of a channel between parts already starts with the name of a part.
     String own =
         placement.generated().containsKey(relation) ? relation.replaceFirst(".*::", "") : relation;
-    String name = part.component() + "_" + own.replaceAll("[^A-Za-z0-9_]+", "_");
+    return unused(placement, part.component() + "_" + own.replaceAll("[^A-Za-z0-9_]+", "_"));
+  }
+
+  /** Returns a name, with a number if a part, a component or an included file has it. */
+  static String unused(Placement placement, String name) {
+    Set<String> taken = new HashSet<>();
+    placement.parts().forEach(other -> taken.add(other.name()));
+    placement.program().components().stream().map(Component::name).forEach(taken::add);
     String unique = name;
     for (int i = 2; taken.contains(unique) || placement.program().includes(unique); i++) {
       unique = name + "_" + i;

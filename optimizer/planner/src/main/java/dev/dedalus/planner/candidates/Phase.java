@@ -17,7 +17,8 @@ public record Phase(List<RewriteFamily> families, boolean allowsSmallGains) {
               List.of(new BeforeGates(List.of(new Decouplings(), new Broadcasts(), new Roles()))),
               true),
           new Phase(List.of(new BeforeGates(List.of(new Normalizations()))), false),
-          new Phase(List.of(new Gates(), new KeyedGates()), true));
+          new Phase(List.of(new Gates(), new KeyedGates()), true),
+          new Phase(List.of(new JointGates()), true));
 
   public Phase {
     families = List.copyOf(families);

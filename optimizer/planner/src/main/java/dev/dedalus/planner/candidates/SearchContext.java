@@ -34,6 +34,9 @@ public interface SearchContext {
   /** Whether a part has a partitioning that spreads its load in the simulation. */
   boolean spreadsLoad(Replay replay, Part part);
 
+  /** Returns how many messages of a relation all senders together send for a request. */
+  double messages(Replay replay, String relation);
+
   /** Returns the fraction of a part's work that each rule causes, by rule id. */
   Map<String, Double> shares(Replay replay, Part part);
 }

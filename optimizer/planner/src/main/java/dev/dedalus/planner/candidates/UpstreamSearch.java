@@ -50,12 +50,17 @@ final class UpstreamSearch {
    * @param rewrite the keyed or the asymmetric decoupling
    */
   static List<Replay> run(SearchContext search, Replay from, Part part, String rewrite) {
-    Placement placement = from.placement();
-    return search.mayTry(rewrite)
-            && placement.gateAt(part.name()).isEmpty()
-            && Relation.SIGNALS.stream().noneMatch(name -> placement.readsSignal(part, name))
+    return mayRun(search, from, part, rewrite)
         ? new UpstreamSearch(search, from, part, rewrite).run()
         : List.of();
+  }
+
+  /** Whether a rewrite could put a gate before a part. */
+  static boolean mayRun(SearchContext search, Replay from, Part part, String rewrite) {
+    Placement placement = from.placement();
+    return search.mayTry(rewrite)
+        && placement.gateAt(part.name()).isEmpty()
+        && Relation.SIGNALS.stream().noneMatch(name -> placement.readsSignal(part, name));
   }
 
   private List<Replay> run() {

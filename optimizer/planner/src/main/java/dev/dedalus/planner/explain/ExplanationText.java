@@ -41,7 +41,7 @@ public final class ExplanationText {
     section("Rewrites", StepLines.of(plan.steps()));
     section(
         "Gates",
-        GateNotes.of(plan.plan().placement()).stream()
+        GateNotes.of(plan.shown()).stream()
             .flatMap(note -> Paragraph.of("  ", note).stream())
             .toList());
     section("Shards", shards(plan.plan().placement()));

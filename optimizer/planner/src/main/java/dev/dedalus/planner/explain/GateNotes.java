@@ -5,6 +5,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.Routes;
 import dev.dedalus.semantics.GeneratedNames;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,20 +14,31 @@ import java.util.stream.Collectors;
 public final class GateNotes {
   private GateNotes() {}
 
-  /** Returns one paragraph for each gate. */
-  public static List<String> of(Placement placement) {
-    return placement.gates().stream().map(gate -> describe(placement, gate)).toList();
+  /** Returns one paragraph for each gate, and more for a joint gate. */
+  public static List<String> of(CostedPlacement shown) {
+    List<String> notes = new ArrayList<>();
+    for (Gate gate : shown.placement().gates()) {
+      notes.add(describe(shown.placement(), gate));
+      if (gate.isJoint()) {
+        notes.addAll(JointNotes.of(shown, gate));
+      }
+    }
+    return notes;
   }
 
   private static String describe(Placement placement, Gate gate) {
     String passes =
         "%s passes %s to %s through %s."
-            .formatted(gate.from(), names(gate, gate.channels()), gate.to(), kind(gate));
+            .formatted(
+                gate.from(),
+                gate.channels().isEmpty() ? "its clock" : names(gate, gate.channels()),
+                gate.to(),
+                kind(gate));
     return switch (gate.delivery()) {
       case ORDERED -> passes;
       case ACKNOWLEDGED ->
           passes + " The messages of %s wait for the acknowledgement.".formatted(gate.from());
-      case KEYED -> passes + keyed(placement, gate);
+      case KEYED, JOINT -> passes + keyed(placement, gate);
     };
   }
 
@@ -35,6 +47,7 @@ public final class GateNotes {
       case ORDERED -> "an ordered gate";
       case ACKNOWLEDGED -> "an acknowledged gate";
       case KEYED -> "a keyed gate";
+      case JOINT -> "a joint gate";
     };
   }
 
@@ -61,7 +74,7 @@ public final class GateNotes {
     return text.toString();
   }
 
-  private static String names(Gate gate, Collection<String> channels) {
+  static String names(Gate gate, Collection<String> channels) {
     return channels.stream()
         .map(name -> "`" + GeneratedNames.shown(name.replace(owner(gate, name), "")) + "`")
         .distinct()

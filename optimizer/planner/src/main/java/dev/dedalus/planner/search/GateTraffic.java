@@ -2,6 +2,7 @@ package dev.dedalus.planner.search;
 
 import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.cost.CostTerm;
+import dev.dedalus.cost.JointSteps;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.Measurement;
@@ -19,7 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The costs of an acknowledged or keyed gate that grow with the number of downstream partitions.
+ * The costs of an acknowledged, keyed or joint gate that grow with the number of downstream
+ * partitions.
  *
  * @param from the group of the upstream part, which is its position plus 1
  * @param to the group of the downstream part
@@ -28,7 +30,12 @@ import java.util.TreeMap;
  * @param replicatedMicros the work for a request that every partition repeats
  */
 record GateTraffic(
-    int from, int to, double exchanges, double broadcastMicros, double replicatedMicros) {
+    int from,
+    int to,
+    double exchanges,
+    double broadcastMicros,
+    double replicatedMicros,
+    JointSteps joint) {
 
   /** Returns the traffic of each gate whose downstream part can have several partitions. */
   static List<GateTraffic> of(Placement placement, Loads loads, MachineProfile profile) {
@@ -55,7 +62,8 @@ record GateTraffic(
         1 + placement.parts().indexOf(placement.part(gate.to())),
         rows(measured, gate, gate.channels()) + barriers,
         rowMicros * loads.part(gate.from()).busiestPart(),
-        (rowMicros + ruleMicros) * loads.part(gate.to()).busiestPart());
+        (rowMicros + ruleMicros) * loads.part(gate.to()).busiestPart(),
+        JointSteps.of(placement, gate, loads));
   }
 
   private static double rows(Measurement measured, Gate gate, Set<String> channels) {

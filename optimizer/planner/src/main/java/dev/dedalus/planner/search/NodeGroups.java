@@ -5,6 +5,7 @@ import dev.dedalus.cost.CostFactors;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.PartLoad;
+import dev.dedalus.cost.Waits;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Goals;
@@ -38,10 +39,7 @@ final class NodeGroups {
    */
   private static final double RULES_PER_OPERATION = 20;
 
-  /** The waits that the model assumes. A request crosses the network three times each way. */
-  private static final double HOP_MICROS = 100;
-
-  private static final double FSYNC_MICROS = 1_000;
+  /** A request crosses the network three times each way. */
   private static final int HOPS = 6;
 
   private final Costs costs;
@@ -52,6 +50,7 @@ final class NodeGroups {
    *
    * @param callMicros the cost of HTTP on all routers
    * @param wholeMicros the work of all parts of the busiest component together, or of all routers
+   * @param hops those of a request, with the added ones
    * @param waitMicros the time that a request spends in the network and in fsyncs
    */
   private record Costs(
@@ -62,6 +61,7 @@ final class NodeGroups {
       List<GateTraffic> gates,
       double callMicros,
       double wholeMicros,
+      int hops,
       double waitMicros) {}
 
   /**
@@ -153,6 +153,7 @@ final class NodeGroups {
       members.add(member.apply(part));
       components.merge(part.component(), unsharded.part(part.name()).instanceMicros(), Double::sum);
     }
+    int hops = HOPS + RequestPaths.addedHops(placement);
     List<GateTraffic> gates = GateTraffic.of(placement, loads, task.profile());
     return new NodeGroups(
         new Costs(
@@ -163,14 +164,15 @@ final class NodeGroups {
             gates,
             loads.callMicros(),
             Collections.max(components.values()),
-            task.workload().concurrency().isPresent() ? waitMicros(placement, members) : 0),
+            hops,
+            task.workload().concurrency().isPresent() ? waitMicros(placement, hops, members) : 0),
         members);
   }
 
-  private static double waitMicros(Placement placement, List<Member> members) {
+  private static double waitMicros(Placement placement, int hops, List<Member> members) {
     boolean logs = members.stream().anyMatch(member -> member.load().busiest().logged() > 0);
-    return HOP_MICROS * (HOPS + RequestPaths.addedHops(placement))
-        + FSYNC_MICROS * ((logs ? 1 : 0) + RequestPaths.addedFsyncs(placement));
+    return Waits.HOP_MICROS * hops
+        + Waits.FSYNC_MICROS * ((logs ? 1 : 0) + RequestPaths.addedFsyncs(placement));
   }
 
   /** Limits the routers as the goals do, and each part that cannot be split to one partition. */
@@ -207,7 +209,7 @@ final class NodeGroups {
   /** Returns the costs with a number of routers, and of each part's partitions. */
   Sizing size(List<Integer> counts, GoalBounds bounds) {
     double spread = spread(counts);
-    Batching batching = Batching.of(costs.workload(), costs.profile(), spread);
+    Batching batching = batching(spread);
     double burstGain = burstGain(counts, batching, spread);
     List<NodeLoad> loads = new ArrayList<>();
     double totalMicros = 0;
@@ -241,6 +243,10 @@ final class NodeGroups {
         pods);
   }
 
+  private Batching batching(double spread) {
+    return Batching.of(costs.workload(), costs.profile(), spread, (double) costs.hops() / HOPS);
+  }
+
   private NodeLoad load(int group, List<Integer> counts, Batching batching, double burstGain) {
     Member member = members.get(group);
     int count = counts.get(group);
@@ -263,11 +269,13 @@ final class NodeGroups {
     }
     MachineProfile prices = costs.profile();
     double batch = operations * prices.batchMicros() + fsyncs * prices.forceMicros();
-    return new NodeLoad(
-        marginalFactor(group) * work,
-        prices.fixedFactor(member.component()) * batch / requests,
-        operations / requests,
-        fsyncs / requests);
+    double workMicros = marginalFactor(group) * work;
+    double batchMicros = prices.fixedFactor(member.component()) * batch / requests;
+    for (GateTraffic gate : costs.gates()) {
+      batchMicros +=
+          gate.to() == group ? gate.joint().lostMicros(workMicros + batchMicros, batching) : 0;
+    }
+    return new NodeLoad(workMicros, batchMicros, operations / requests, fsyncs / requests);
   }
 
   private double marginalFactor(int group) {
@@ -319,7 +327,7 @@ final class NodeGroups {
 
   /** Returns the load that a router may really have, if each of its batches reaches all nodes. */
   double routerMicrosMax(Sizing sizing) {
-    Batching batching = Batching.of(costs.workload(), costs.profile(), spread(sizing.counts()));
+    Batching batching = batching(spread(sizing.counts()));
     double steps = steps(members.getFirst(), sizing.routers(), batching);
     double usual = steps + costs.connections().operations(0, sizing.counts(), batching);
     double most = steps + costs.connections().routerOperationsMax(sizing.counts(), batching);

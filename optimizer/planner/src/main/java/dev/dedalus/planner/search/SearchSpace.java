@@ -183,6 +183,13 @@ final class SearchSpace implements SearchContext {
   }
 
   @Override
+  public double messages(Replay replay, String relation) {
+    return state(replay).loads().measured().messages().values().stream()
+        .mapToDouble(sent -> sent.getOrDefault(relation, 0.0))
+        .sum();
+  }
+
+  @Override
   public Map<String, Double> shares(Replay replay, Part part) {
     return new SplitEstimate(task.profile(), replay.placement(), state(replay).loads(), part)
         .shares(replay.placement(), part);

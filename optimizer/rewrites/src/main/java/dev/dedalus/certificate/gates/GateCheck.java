@@ -37,6 +37,7 @@ public final class GateCheck {
     this.upstream = new PartRules(placement, placement.part(gate.from()));
     this.downstream = new PartRules(placement, placement.part(gate.to()));
     Set<String> lasting = upstream.standing(Set.of());
+    lasting.addAll(upstream.read(name -> upstream.is(name, Relation.Kind.INCARNATION)));
     for (CheckedRule rule : upstream.part().rules()) {
       String channel = PartRules.head(rule);
       if (gate.channels().contains(channel) && PartRules.readsAny(rule, lasting)) {
@@ -94,7 +95,8 @@ public final class GateCheck {
 
   /** Returns the first violation of {@code keeps}, or else of {@code batch}. */
   public Optional<Failure> failure() {
-    if (!gate.isKeyed() && upstream.durable().isEmpty() && downstream.durable().isEmpty()) {
+    boolean isVolatile = upstream.durable().isEmpty() && downstream.durable().isEmpty();
+    if (gate.isJoint() || (!gate.isKeyed() && isVolatile)) {
       return Optional.empty();
     }
     List<CheckedRule> writing = new ArrayList<>(PartRules.local(unguarded));

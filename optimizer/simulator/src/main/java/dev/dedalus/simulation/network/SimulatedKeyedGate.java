@@ -1,9 +1,10 @@
 package dev.dedalus.simulation.network;
 
+import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
+import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepResult;
-import dev.dedalus.evaluate.TimerRowChange;
 import dev.dedalus.gate.KeyedDownstream;
 import dev.dedalus.gate.KeyedUpstream;
 import dev.dedalus.placement.Gate;
@@ -18,14 +19,17 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * One end of a keyed gate in a simulated network. It hosts the protocol that nodes run, with queues
- * for connections. Each event commits at once, so a crash can fall between any two commits.
+ * One end of a keyed or joint gate in a simulated network. It hosts the protocol that nodes run,
+ * with queues for connections. Each event commits at once, so a crash can fall between any two
+ * commits.
  */
-abstract sealed class SimulatedKeyedGate {
+abstract class SimulatedKeyedGate {
   /** Small enough that a few batches make the upstream node wait. */
   private static final long WINDOW_BYTES = 16 * 1024;
 
@@ -41,12 +45,26 @@ abstract sealed class SimulatedKeyedGate {
 
     /** Applies logged batches to the durable rows, before the first step. */
     void replay(List<StepBatch> batches);
+
+    /** Replaces the rows from which the first step starts. */
+    void recover(List<Fact> rows);
+
+    /** Reads the node's own clock. */
+    ClockReading readClock();
+
+    /** Reports messages that have waited for a commit, and returns them. */
+    List<Message> release(List<Message> held);
   }
 
   /** The messages in flight between the upstream node and one partition. */
-  private record Connection(Deque<Row> stream, Deque<Row> feedback) {}
+  record Connection(Deque<Row> stream, Deque<Row> feedback) {
+    void reset() {
+      stream.clear();
+      feedback.clear();
+    }
+  }
 
-  private SimulatedKeyedGate(Placement placement, Gate gate) {
+  SimulatedKeyedGate(Placement placement, Gate gate) {
     this.placement = placement;
     this.gate = gate;
   }
@@ -61,9 +79,18 @@ abstract sealed class SimulatedKeyedGate {
         for (PhysicalNode partition : placement.across(gate, node)) {
           Connection connection = new Connection(new ArrayDeque<>(), new ArrayDeque<>());
           connections.add(connection);
-          ends.put(partition, new Downstream(placement, gate, partition.partition(), connection));
+          int index = partition.partition();
+          ends.put(
+              partition,
+              gate.isJoint()
+                  ? new SimulatedJointPartition(placement, gate, index, connection)
+                  : new Downstream(placement, gate, index, connection));
         }
-        ends.put(node, new Upstream(placement, gate, connections));
+        ends.put(
+            node,
+            gate.isJoint()
+                ? new SimulatedCoordinator(placement, gate, connections)
+                : new Upstream(placement, gate, connections));
       }
     }
     return ends;
@@ -78,8 +105,27 @@ abstract sealed class SimulatedKeyedGate {
   /** Begins an incarnation, and returns the messages of the first step if that runs at once. */
   abstract List<Message> start(Host host);
 
-  /** Ends an incarnation, and returns the arrivals that no step has taken. */
-  abstract List<Fact> crash();
+  /**
+   * Ends an incarnation, and returns the arrivals that no committed step has taken.
+   *
+   * @param keeps selects the durable relations
+   */
+  abstract List<Fact> crash(Predicate<String> keeps);
+
+  /** Returns the state before a joint step that has not committed here. */
+  Optional<NodeState> uncommitted() {
+    return Optional.empty();
+  }
+
+  /** Returns the messages that wait for the commit of a joint step. */
+  List<Message> held() {
+    return List.of();
+  }
+
+  /** Returns the clock for the step that follows, if it has one. */
+  Optional<ClockReading> clock(Host host, boolean readsClock, boolean hasArrivals) {
+    return readsClock && hasArrivals ? Optional.of(host.readClock()) : Optional.empty();
+  }
 
   /** Loses the WAL. */
   final void wipe() {
@@ -98,11 +144,18 @@ abstract sealed class SimulatedKeyedGate {
   /** Lets one of the {@link #events} happen. */
   abstract List<Message> take(int event, Host host);
 
-  abstract void stepped(StepResult result);
+  /** Accepts the result of a step, and returns the messages that leave now. */
+  abstract List<Message> stepped(NodeState before, List<Fact> arrivals, StepResult result);
 
   /** The number of nodes that get a row of a channel. */
   final int readers(String channel) {
     return gate.broadcast().contains(channel) ? placement.part(gate.to()).partitions() : 1;
+  }
+
+  /** Returns the partitions whose connections have a message for the upstream node. */
+  static IntStream withFeedback(List<Connection> connections) {
+    return IntStream.range(0, connections.size())
+        .filter(partition -> !connections.get(partition).feedback().isEmpty());
   }
 
   private static final class Upstream extends SimulatedKeyedGate {
@@ -138,12 +191,9 @@ abstract sealed class SimulatedKeyedGate {
     }
 
     @Override
-    List<Fact> crash() {
+    List<Fact> crash(Predicate<String> keeps) {
       hasStarted = false;
-      for (Connection connection : connections) {
-        connection.stream().clear();
-        connection.feedback().clear();
-      }
+      connections.forEach(Connection::reset);
       return List.of();
     }
 
@@ -157,27 +207,23 @@ abstract sealed class SimulatedKeyedGate {
       return host.step(arrivals, StepBatch.EMPTY);
     }
 
-    private IntStream partitionsWithFeedback() {
-      return IntStream.range(0, connections.size())
-          .filter(partition -> !connections.get(partition).feedback().isEmpty());
-    }
-
     @Override
     int events() {
-      return (int) partitionsWithFeedback().count();
+      return (int) withFeedback(connections).count();
     }
 
     @Override
     List<Message> take(int event, Host host) {
-      int partition = partitionsWithFeedback().toArray()[event];
+      int partition = withFeedback(connections).toArray()[event];
       protocol.received(partition, connections.get(partition).feedback().remove());
       return firstStep(host);
     }
 
     @Override
-    void stepped(StepResult result) {
+    List<Message> stepped(NodeState before, List<Fact> arrivals, StepResult result) {
       hasStarted = true;
       protocol.stepped(result.batches());
+      return result.sends();
     }
 
     @Override
@@ -186,14 +232,12 @@ abstract sealed class SimulatedKeyedGate {
     }
   }
 
-  /** A partition counts its arrivals in groups, each of which later gets one step. */
   private static final class Downstream extends SimulatedKeyedGate {
     private final int partition;
     private final Connection connection;
-    private final Deque<List<Fact>> groups = new ArrayDeque<>();
+    private final ArrivalGroups groups = new ArrivalGroups();
     private KeyedDownstream<Integer> protocol;
     private boolean hasStarted;
-    private int groupsTaken;
 
     Downstream(Placement placement, Gate gate, int partition, Connection connection) {
       super(placement, gate);
@@ -219,13 +263,10 @@ abstract sealed class SimulatedKeyedGate {
     }
 
     @Override
-    List<Fact> crash() {
-      List<Fact> lost = groups.stream().flatMap(List::stream).toList();
-      groups.clear();
-      groupsTaken = 0;
+    List<Fact> crash(Predicate<String> keeps) {
       hasStarted = false;
       protocol = recover();
-      return lost;
+      return groups.clear();
     }
 
     @Override
@@ -235,33 +276,19 @@ abstract sealed class SimulatedKeyedGate {
 
     @Override
     List<Message> deliver(List<Fact> arrivals, Host host) {
-      if (!arrivals.isEmpty()) {
-        groups.add(new ArrayList<>(arrivals));
-        requestBarrier();
-      }
+      groups.add(arrivals, protocol);
       return List.of();
-    }
-
-    private void requestBarrier() {
-      if (protocol.mayRequestBarrier() && groupsTaken + groups.size() > covered()) {
-        protocol.requestBarrier(groupsTaken + groups.size());
-      }
-    }
-
-    private int covered() {
-      return protocol.covered().orElse(0);
     }
 
     @Override
     int events() {
-      return (connection.stream().isEmpty() ? 0 : 1) + (covered() > groupsTaken ? 1 : 0);
+      return (connection.stream().isEmpty() ? 0 : 1) + (groups.hasCovered(protocol) ? 1 : 0);
     }
 
     @Override
     List<Message> take(int event, Host host) {
-      if (event == 0 && covered() > groupsTaken) {
-        groupsTaken++;
-        return host.step(groups.remove(), StepBatch.EMPTY);
+      if (event == 0 && groups.hasCovered(protocol)) {
+        return host.step(groups.take(), StepBatch.EMPTY);
       }
       protocol.received(connection.stream().remove());
       if (protocol.mustReplay()) {
@@ -272,25 +299,20 @@ abstract sealed class SimulatedKeyedGate {
       List<Message> sends =
           protocol.next().map(batch -> host.step(List.of(), batch)).orElse(List.of());
       protocol.acknowledge();
-      requestBarrier();
+      groups.request(protocol);
       return sends;
     }
 
-    /** Withdraws the timer events whose rows have gone while they waited for a marker. */
     @Override
-    void stepped(StepResult result) {
+    List<Message> stepped(NodeState before, List<Fact> arrivals, StepResult result) {
       hasStarted = true;
-      for (TimerRowChange change : result.standing()) {
-        if (!change.stands()) {
-          Fact event = new Fact(change.timer(), change.key());
-          groups.forEach(group -> group.removeIf(event::equals));
-        }
-      }
+      groups.withdrawTimers(result);
+      return result.sends();
     }
 
     @Override
     public String toString() {
-      return List.of(stored, protocol, groups, groupsTaken).toString();
+      return List.of(stored, protocol, groups).toString();
     }
   }
 }

@@ -52,6 +52,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   private StepFunction function;
   private NodeState state;
   private Optional<RequestBudget> budget = Optional.empty();
+  private Predicate<String> durable = _ -> true;
   private long starts = 1;
   private long steps;
   private long ticks;
@@ -123,9 +124,13 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     if (gate != null) {
       gate.end().forEach(listener::lost);
     }
-    for (Fact lost : keyed == null ? List.<Fact>of() : keyed.crash()) {
-      if (functions.placement().part(node.part()).rules().stream()
-          .noneMatch(rule -> rule.arms(lost.relation()))) {
+    if (keyed != null) {
+      keyed.uncommitted().ifPresent(before -> committed = Optional.of(before.facts()));
+      keyed.held().forEach(listener::lost);
+    }
+    for (Fact lost : keyed == null ? List.<Fact>of() : keyed.crash(keeps)) {
+      if (!unkeyed.contains(lost.relation())
+          && !functions.placement().part(node.part()).hasKeyedTimer(lost.relation())) {
         listener.lost(new Message(lost.relation(), logical(), lost.row()));
       }
     }
@@ -139,6 +144,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
       }
     }
     committed = Optional.empty();
+    durable = keeps;
     state = function.start(kept, keeps);
   }
 
@@ -289,6 +295,24 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     state = function.start(rows, _ -> true);
   }
 
+  @Override
+  public void recover(List<Fact> rows) {
+    state = function.start(rows, durable);
+  }
+
+  @Override
+  public ClockReading readClock() {
+    return clock.get();
+  }
+
+  @Override
+  public List<Message> release(List<Message> held) {
+    if (!held.isEmpty()) {
+      listener.released(node, held);
+    }
+    return held;
+  }
+
   /**
    * Runs a random event: a step with one, about half or all waiting messages and sometimes a timer,
    * a step with the next batch of a gate, or a release at a gate.
@@ -364,11 +388,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   }
 
   private List<Message> signal(SimulatedGate own) {
-    List<Message> leaving = own.signal(node, random);
-    if (!leaving.isEmpty()) {
-      listener.released(node, leaving);
-    }
-    return leaving;
+    return release(own.signal(node, random));
   }
 
   /** Describes what is in transit at the node's gate; equal texts mean equal contents. */
@@ -401,9 +421,9 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   public List<Message> step(List<Fact> arrivals, StepBatch batch) {
     arrivals.forEach(fact -> received.merge(fact.relation(), 1L, Long::sum));
     batch.entries().forEach(entry -> received.merge(entry.relation(), 1L, Long::sum));
-    boolean first = !state.isStarted();
-    List<Fact> input =
-        function.readsClock() && !arrivals.isEmpty() ? clock.get().addedTo(arrivals) : arrivals;
+    NodeState before = state;
+    boolean first = !before.isStarted();
+    List<Fact> input = withClock(arrivals);
     TickListener rows = listener.stepping(node, state, input, batch);
     StepResult result = function.step(state, input, batch, fact -> random.forgets(), rows);
     listener.evaluated(node, first, arrivals, result);
@@ -412,10 +432,10 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     for (StepBatch handed : result.batches()) {
       handed.entries().forEach(entry -> sent.merge(entry.relation(), readers(entry), Long::sum));
     }
-    if (keyed != null) {
-      keyed.stepped(result);
-    }
     List<Message> sends = gate == null ? result.sends() : gate.stepped(node, result, listener);
+    if (keyed != null) {
+      sends = keyed.stepped(before, arrivals, result);
+    }
     if (committed.isPresent()) {
       sends = List.of();
     } else if (first && starts == 1) {
@@ -428,6 +448,16 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     result.counts().derived().forEach((rule, facts) -> derived.merge(rule, facts, Long::sum));
     listener.stepped(node, arrivals, sends);
     return sends;
+  }
+
+  private List<Fact> withClock(List<Fact> arrivals) {
+    if (keyed != null) {
+      return keyed
+          .clock(this, function.readsClock(), !arrivals.isEmpty())
+          .map(reading -> reading.addedTo(arrivals))
+          .orElse(arrivals);
+    }
+    return function.readsClock() && !arrivals.isEmpty() ? clock.get().addedTo(arrivals) : arrivals;
   }
 
   private long readers(StepBatch.Entry entry) {

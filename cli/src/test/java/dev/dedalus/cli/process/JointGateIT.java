@@ -1,0 +1,86 @@
+package dev.dedalus.cli.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Every numbered request is a joint step here, so crashes fall into such steps. */
+class JointGateIT extends NumberingCases {
+  private static final String KAFKA = "optimizer/src/test/resources/dev/dedalus/failures/kafka.ded";
+
+  JointGateIT() {
+    super("joint-decoupling");
+  }
+
+  @Test
+  void aStepWithoutAllVotesIsAborted() throws Exception {
+    try (Running running = start(2);
+        NumberingLoad load = new NumberingLoad(running)) {
+      assertEquals(1, load.add(0).get());
+      running.signal("STOP", List.of(PARTITION));
+      List<CompletableFuture<Long>> open =
+          IntStream.range(0, NumberingLoad.KEYS).mapToObj(load::add).toList();
+      running
+          .command()
+          .await(() -> metric(running, "dedalus_gate_batches_outstanding") > 0, "a step");
+      running.kill(PARTITION);
+      assertTrue(running.awaitAgain(PARTITION, 1, "error:").isPresent());
+      running.command().await(() -> isAnswered(running), "a reply");
+      assertTrue(load.add(0).get() > 1);
+      open.forEach(request -> request.cancel(false));
+      NumberingLoad.requireStored(load.acknowledged(), temporary, NAME);
+      assertTrue(metric(running, "dedalus_joint_steps_total") > 2);
+    }
+  }
+
+  @Test
+  @Tag("slow-storage")
+  void aStoppedDirectoryHasEveryCommittedStep() throws Exception {
+    Map<Long, Long> events;
+    try (Running running = start(2);
+        NumberingLoad load = new NumberingLoad(running)) {
+      load.start();
+      load.awaitProgress(running);
+      killAll(running);
+      events = load.acknowledged();
+    }
+    NumberingLoad.requireStored(events, temporary, data().toString());
+    continueFrom(events, start(0));
+  }
+
+  @Test
+  @Tag("slow-kills")
+  void aStoppedPartitionOfTheLeaderCausesAFailover() throws Exception {
+    Path steps =
+        Files.writeString(
+            work.resolve("kafka.json"),
+            """
+            [{"rewrite": "joint-decoupling", "component": "broker", "into": "views",
+              "rules": ["r9", "r10", "r11", "r12", "r13"]},
+             {"rewrite": "co-hash-partitioning", "component": "broker", "partitions": 2}]
+            """);
+    try (Running running = Running.start(temporary, "--steps", steps.toString(), KAFKA)) {
+      running.command().await(() -> areWritable(running), "writable keys");
+      long start = System.nanoTime();
+      running.signal("STOP", List.of("broker-0-1"));
+      running.command().await(() -> areWritable(running), "writable keys after the failover");
+      System.err.printf("failover in %d ms%n", (System.nanoTime() - start) / 1_000_000);
+      running.signal("CONT", List.of("broker-0-1"));
+    }
+  }
+
+  private static boolean areWritable(Running running) {
+    return IntStream.range(0, 8)
+        .mapToObj(key -> "{\"part\": \"p%d\", \"value\": \"AA==\"}".formatted(key))
+        .allMatch(body ->
+            running.status("/v1/requests/produce?timeout=1s", "application/json", body) == 200);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.dedalus.gate;
+
+import dev.dedalus.placement.Gate;
+import dev.dedalus.value.Row;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Stops all processes at a joint gate while one of them is silent
+ * (docs/internals/joint-steps.md#failure-of-one-process). Otherwise the others would keep the
+ * protocol's own failure detector from replacing the logical node. Times are in nanoseconds.
+ */
+public final class Heartbeats {
+  static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private Heartbeats() {}
+
+  /** The coordinator's end, which sends a round of pings once the last one is answered. */
+  public static final class Sender {
+    private final int partitions;
+    private final KeyedUpstream.Streams streams;
+    private int unanswered;
+    private long sentNanos;
+
+    /** Creates an end whose first round is due. */
+    public Sender(int partitions, KeyedUpstream.Streams streams, long now) {
+      this.partitions = partitions;
+      this.streams = streams;
+      this.sentNanos = now - PERIOD_NANOS;
+    }
+
+    /** Handles a row of {@link Gate#feedback}, unless it is for the gate's end. */
+    public boolean tryReceive(Row message) {
+      boolean isPong = MessageKind.of(message) == MessageKind.PONG;
+      unanswered -= isPong ? 1 : 0;
+      return isPong;
+    }
+
+    /** Sends a round, if one is due. */
+    public void advance(long now) {
+      if (nanosLeft(now) == 0) {
+        sentNanos = now;
+        for (; unanswered < partitions; unanswered++) {
+          streams.send(unanswered, MessageKind.PING.signal(0));
+        }
+      }
+    }
+
+    /** Returns the time until a round is due, or {@link Long#MAX_VALUE} while one is unanswered. */
+    public long nanosLeft(long now) {
+      return unanswered > 0 ? Long.MAX_VALUE : Math.max(0, sentNanos + PERIOD_NANOS - now);
+    }
+
+    /** Whether the coordinator must take no step. */
+    public boolean isSilent(long now) {
+      return unanswered > 0 && now - sentNanos > SILENCE_NANOS;
+    }
+  }
+
+  /** A partition's end. */
+  public static final class Receiver {
+    private final Consumer<Row> feedback;
+    private boolean isPinged;
+    private long heardNanos;
+
+    /** Creates an end that has just heard from the coordinator. */
+    public Receiver(Consumer<Row> feedback, long now) {
+      this.feedback = feedback;
+      this.heardNanos = now;
+    }
+
+    /** Handles a row of {@link Gate#stream}, unless it is for the gate's end. */
+    public boolean tryReceive(Row message) {
+      boolean isPing = MessageKind.of(message) == MessageKind.PING;
+      isPinged |= isPing;
+      return isPing;
+    }
+
+    /** Answers a ping. Call this only when the partition could take a step. */
+    public void advance(long now) {
+      if (isPinged) {
+        isPinged = false;
+        heardNanos = now;
+        feedback.accept(MessageKind.PONG.feedback(0));
+      }
+    }
+
+    /** Whether the partition must take no step of its own. */
+    public boolean isSilent(long now) {
+      return now - heardNanos > PERIOD_NANOS + SILENCE_NANOS;
+    }
+  }
+}
