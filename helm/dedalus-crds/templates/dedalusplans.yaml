@@ -338,6 +338,10 @@ spec:
                     routers:
                       description: The current number of routers. It is at least `spec.plan.routers`.
                       type: integer
+                    transport:
+                      description: The transport of the clients for which the plan is currently sized. The field is absent for `Binary`.
+                      maxLength: 16
+                      type: string
                   type: object
               required:
                 - plan

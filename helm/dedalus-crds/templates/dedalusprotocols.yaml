@@ -1148,7 +1148,7 @@ spec:
                       minimum: 1.0
                       type: integer
                     concurrency:
-                      description: "The number of requests that all clients together have in flight at peak load. The planner then chooses only a plan that is faster at this load. If omitted, it assumes enough requests to saturate the plan."
+                      description: "The number of requests that all clients together have in flight at peak load. The planner then predicts the throughput at this load, and uses a pod budget only for a plan that is faster at it. If omitted, it assumes enough requests to saturate the plan."
                       maximum: 1000000.0
                       minimum: 1.0
                       type: integer

@@ -176,7 +176,8 @@ public record ProtocolSpec(
           @JsonInclude(JsonInclude.Include.NON_NULL)
           @JsonPropertyDescription(
               "The number of requests that all clients together have in flight at peak load."
-                  + " The planner then predicts the throughput at this load, and uses a pod budget only for a plan that is faster at it. If omitted,"
+                  + " The planner then predicts the throughput at this load, and uses"
+                  + " a pod budget only for a plan that is faster at it. If omitted,"
                   + " it assumes enough requests to saturate the plan.")
           @Nullable Integer concurrency,
       @JsonInclude(JsonInclude.Include.NON_NULL)

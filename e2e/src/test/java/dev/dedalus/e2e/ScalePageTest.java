@@ -29,7 +29,7 @@ class ScalePageTest {
   void examplesArePlannedAsThePageSays() {
     List<Integer> nodes =
         MarkdownPage.read(PAGE).blocks("ded").stream().map(block -> nodes(block.text())).toList();
-    assertEquals(List.of(1, 10, 1, 9, 8), nodes);
+    assertEquals(List.of(1, 10, 9, 9, 8), nodes);
   }
 
   private static int nodes(String text) {

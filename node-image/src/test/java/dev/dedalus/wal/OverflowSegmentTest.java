@@ -226,7 +226,7 @@ class OverflowSegmentTest {
 
   @Test
   void aStoredPreparedFileIsReadUnlessItIsCorrupt() throws IOException {
-    disk = disk.with(Path.of("src/test/resources/dev/dedalus/wal/prepared-1"));
+    disk = disk.with(Path.of("src/test/resources/dev/dedalus/wal/prepared/version-1"));
     WriteAheadLog log = open();
     log.prepared().commit(7, changes);
     byte[] bytes = disk.bytes(WalFileNames.PREPARED);

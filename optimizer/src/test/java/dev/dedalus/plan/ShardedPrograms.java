@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Small programs that declare {@code sharded by}, and their plans. */
 public final class ShardedPrograms {
-  /** A store whose one front node numbers all writes, so that no other rewrite partitions it. */
+  /** A store whose rules read {@code self::failed}, so that no other rewrite partitions it. */
   public static final String STORE_TEXT =
       """
       program store;
@@ -15,12 +15,12 @@ public final class ShardedPrograms {
       reply stored(id: int);
       channel write(c: client, id: int, key: string, value: string, life: int);
       component front {
-        write@r(c, id, k, v, n + g) :~ put(c, id, k, v), replica(r), incarnation(n), shard(g).
+        write@r(c, id, k, v, n + g) :~ put(c, id, k, v), replica(r), incarnation(n), shard(g), !self::failed().
       }
       component replica[2] {
         table data(key: string, value: string, life: int) key (key) keep max(life) sharded by key;
         data(k, v, n) :+ write(_, _, k, v, _), incarnation(n).
-        stored@c(id) :~ write(c, id, _, _, _), incarnation(_).
+        stored@c(id) :~ write(c, id, _, _, _), !self::failed().
       }
       """;
 

@@ -59,18 +59,17 @@ class InliningTest {
     assertSame(trial);
   }
 
-  /** What the rewrite is for: the name had lost what all agree on. */
   @Test
   void letsAPartBePartitioned() {
     RewriteTrial lost =
         RewriteTrial.of(
-            SHOP.replace("READER", "done@c(id, x) :~ known(c, id, x).")
-                .replace(
-                    "known(x) :- item(k, x), k > 0.",
-                    "known(c, id, x) :- ask(c, id, k, x), item(k, x)."));
+            SHOP.replace(
+                    "READER",
+                    "listed@p(x) :~ known(x), press(p). done@c(id, x) :~ ask(c, id, k, x), item(k, x).")
+                + "channel listed(x: int); component press { heard(x) :- listed(x). }");
     Step split = Step.partitioning("co-hash-partitioning", "shop", keys("item=k"), 3);
-    assertEquals("key: known(c, id, x)", lost.refusal(split));
-    assertSame(lost.apply(INLINE).apply(split));
+    assertEquals("key: known(x)", lost.refusal(split));
+    assertEquals(3, lost.apply(INLINE).apply(split).placement().part("shop").partitions());
   }
 
   @Test

@@ -78,6 +78,15 @@ class JointDecouplingTest {
   }
 
   @Test
+  void bothHalvesMayReadTheClock() {
+    String rules =
+        "epoch(t) :- elect(_, _, 0), self::clock(t, _). mark(p, t) :+ ack(_, _, p, _, _), self::clock(t, _).";
+    RewriteTrial trial = marks(rules).apply(move("r7"));
+    assertEquals(List.of(), trial.claims().get("shared"));
+    trial.apply(PARTITION);
+  }
+
+  @Test
   void theClockAloneMustHaveNoEffect() {
     String view = "early() :- epoch(e), self::clock(_, t), t < e.";
     assertEquals(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every numbered request is a joint step here, so crashes fall into such steps. */
-class JointGateIT extends NumberingCases {
+class JointGateIT extends NumberingIT {
   private static final String KAFKA = "optimizer/src/test/resources/dev/dedalus/failures/kafka.ded";
 
   JointGateIT() {

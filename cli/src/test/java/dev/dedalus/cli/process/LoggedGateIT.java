@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Partitions replay the batches of a logged gate that they have lost. */
-class LoggedGateIT extends NumberingCases {
+class LoggedGateIT extends NumberingIT {
 
   private static final long WINDOW_BYTES = MemoryBudget.PROCESS.gateBytes();
 

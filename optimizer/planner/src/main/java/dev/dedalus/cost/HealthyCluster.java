@@ -246,6 +246,8 @@ final class HealthyCluster {
       shortest.stream()
           .takeWhile(_ -> isQuiet())
           .forEach(period -> {
+            // A renewed lease changes rows only if the clock has advanced.
+            execution.elapse(1);
             network.resetCounts();
             fire(period.getValue());
             counts.put(period.getKey(), new Cardinalities(1, network.cardinalities().nodes()));

@@ -44,6 +44,11 @@ public record Measurement(
     return sent == null ? 0 : sent.getOrDefault(relation, 0.0);
   }
 
+  /** How many messages of a relation all senders together send for a request. */
+  public double messages(String relation) {
+    return messages.keySet().stream().mapToDouble(sender -> messages(sender, relation)).sum();
+  }
+
   /** Returns how many messages of a relation a part sends each second, whatever the load. */
   public double messagesPerSecond(String part, String relation) {
     return perSecond(TimerWork::messages, part, relation);

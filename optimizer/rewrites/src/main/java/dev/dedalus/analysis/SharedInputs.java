@@ -51,6 +51,23 @@ public final class SharedInputs {
                     + " a request, a message or a timer"));
   }
 
+  /**
+   * Returns the first written rule with which the clock alone has a lasting effect, directly or as
+   * the condition of a table.
+   */
+  public static Optional<CheckedRule> ruleWithoutEvent(EdbRelations edb) {
+    List<CheckedRule> triggered = triggeredBy(Relation.CLOCK, Set.of(), edb);
+    List<CheckedRule> effects =
+        triggered.stream().filter(rule -> rule.rule().kind() != Rule.Kind.NOW).toList();
+    return triggered.stream()
+        .filter(rule -> !rule.implied())
+        .filter(rule ->
+            effects.contains(rule)
+                || effects.stream()
+                    .anyMatch(effect -> effect.implied() && effect.reads(head(rule))))
+        .findFirst();
+  }
+
   /** Returns the relations that the clock can change without a request, a message or a timer. */
   public static Set<String> clockViews(EdbRelations edb) {
     return triggeredBy(Relation.CLOCK, Set.of(), edb).stream()

@@ -5,6 +5,7 @@ import dev.dedalus.certificate.roles.ForeignStep;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
@@ -27,6 +28,10 @@ import java.util.TreeSet;
  * arrivals that both halves read, and the moved relations that the remaining rules read.
  */
 final class AsymmetricCheck implements StepCheck {
+  static final String JOINT = "joint-decoupling";
+
+  private static final String INCARNATION = "incarnation";
+
   @Override
   public VerifiedStep check(PartView view, StatedStep step) throws UnprovenException {
     Halves halves = Halves.of(view, step);
@@ -66,7 +71,7 @@ final class AsymmetricCheck implements StepCheck {
   }
 
   /** Checks the halves at a keyed or joint gate, and returns the arrivals that pass it. */
-  static Set<String> requireKeyedHalves(Halves halves) throws UnprovenException {
+  private static Set<String> requireKeyedHalves(Halves halves) throws UnprovenException {
     halves.requireReadsNothing(halves.moves(), halves.stays());
     Set<String> periodic = halves.read(halves.stays(), halves.view()::isUnkeyedTimer);
     periodic.remove(Relation.STOPPING);
@@ -78,7 +83,7 @@ final class AsymmetricCheck implements StepCheck {
   }
 
   /** Builds a keyed or joint gate, through which nothing may pass because of the clock alone. */
-  static VerifiedStep keyed(
+  private static VerifiedStep keyed(
       Halves halves, StatedStep step, Set<String> shared, Gate.Delivery delivery)
       throws UnprovenException {
     PartView view = halves.view();
@@ -152,6 +157,59 @@ final class AsymmetricCheck implements StepCheck {
           throw UnprovenException.literal(
               "S10", literal, rule.id() + " reads a timer of the moved rules");
         }
+      }
+    }
+  }
+
+  /**
+   * Checks a joint decoupling (docs/internals/joint-steps.md#precondition). The halves are those of
+   * a keyed gate. The clock alone must have no effect, and {@code incarnation} is the only relation
+   * that may tell the starts of a process apart.
+   */
+  static VerifiedStep checkJoint(PartView view, StatedStep step) throws UnprovenException {
+    Halves halves = Halves.of(view, step);
+    if (halves.stays().isEmpty()) {
+      throw UnprovenException.of("step", "no rule remains");
+    }
+    Set<String> shared = requireKeyedHalves(halves);
+    Set<String> redirected = halves.read(halves.stays(), view::isArrival);
+    redirected.retainAll(step.keys().keySet());
+    redirected.remove(Relation.STOPPING);
+    halves.stays().forEach(rule -> redirected.remove(rule.rule().head().relation()));
+    shared.addAll(redirected);
+    shared.removeIf(name -> view.is(name, Relation.Kind.CLOCK));
+    requireOwnRows(view);
+    for (CheckedRule rule : view.part().rules()) {
+      for (BodyItem.Literal literal : rule.literals()) {
+        if (view.is(literal.relation(), Relation.Kind.INCARNATION)
+            && !literal.relation().equals(INCARNATION)) {
+          throw UnprovenException.literal(
+              "S7", literal, rule.id() + " reads how a process started");
+        }
+      }
+    }
+    List<CheckedRule> timed =
+        ForeignStep.effects(view.placement(), view.part(), Set.of(Relation.CLOCK));
+    if (!timed.isEmpty()) {
+      throw UnprovenException.head(
+          "clock", timed.getFirst(), "the clock shows the steps of other partitions");
+    }
+    if (view.firstWithIncarnation(halves.stays()).isPresent()) {
+      shared.add(INCARNATION);
+    }
+    return keyed(halves, step, shared, Gate.Delivery.JOINT);
+  }
+
+  /** Requires that only steps change the durable rows of the component. */
+  private static void requireOwnRows(PartView view) throws UnprovenException {
+    String name = view.part().component();
+    for (Component other : view.placement().program().components()) {
+      boolean replaces =
+          other.name().equals(name)
+              ? other.recoversFromPeers() || other.merge().isPresent()
+              : other.merge().flatMap(merge -> merge.cleared()).filter(name::equals).isPresent();
+      if (replaces) {
+        throw UnprovenException.of("keeps", "a recovery from peers replaces the rows of " + name);
       }
     }
   }

@@ -38,7 +38,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
     for (CheckedRule rule : view.rules()) {
       (moving.contains(rule.id()) ? moves : stays).add(rule);
     }
-    boolean isCoordinator = step.rewrite().equals(JointCheck.REWRITE);
+    boolean isCoordinator = step.rewrite().equals(AsymmetricCheck.JOINT);
     if (!isCoordinator) {
       view.requireUnpinned(moves);
     }
@@ -97,7 +97,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
             "step", "\"" + step.component() + "\" has no rule " + id + " to move");
       }
     }
-    if (moving.isEmpty() && !step.rewrite().equals(JointCheck.REWRITE)) {
+    if (moving.isEmpty() && !step.rewrite().equals(AsymmetricCheck.JOINT)) {
       throw UnprovenException.of("step", "the step moves no rule");
     }
     for (CheckedRule implied : view.rules()) {

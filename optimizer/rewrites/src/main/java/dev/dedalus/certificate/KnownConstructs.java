@@ -55,7 +55,7 @@ final class KnownConstructs {
     }
     boolean coversClock =
         switch (step.rewrite()) {
-          case "keyed-decoupling", JointCheck.REWRITE -> true;
+          case "keyed-decoupling", AsymmetricCheck.JOINT -> true;
           case "co-hash-partitioning" -> placement.jointGateTo(changed.name()).isPresent();
           default -> false;
         };

@@ -37,7 +37,7 @@ interface StepCheck {
       case "state-machine-decoupling" -> new StateMachineCheck();
       case "asymmetric-decoupling" -> new AsymmetricCheck();
       case "keyed-decoupling" -> AsymmetricCheck::checkKeyed;
-      case JointCheck.REWRITE -> new JointCheck();
+      case AsymmetricCheck.JOINT -> AsymmetricCheck::checkJoint;
       case "co-hash-partitioning" -> new KeyCheck();
       case "watermark-partitioning" -> KeyCheck::withWatermarks;
       case "partial-partitioning" -> new PartialCheck();

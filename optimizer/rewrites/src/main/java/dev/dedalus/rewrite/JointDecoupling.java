@@ -86,6 +86,9 @@ final class JointDecoupling implements Rewrite.GatedDecoupling {
     if (split.stays().stream().anyMatch(split.edb()::readsIncarnation)) {
       inputs.add(INCARNATION);
     }
+    // The clock of a joint step travels beside its batch.
+    inputs.removeIf(
+        name -> name.equals(Relation.CLOCK) && split.placement().readsClock(split.part()));
     return inputs;
   }
 

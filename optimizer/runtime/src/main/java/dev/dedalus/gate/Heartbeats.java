@@ -2,7 +2,7 @@ package dev.dedalus.gate;
 
 import dev.dedalus.placement.Gate;
 import dev.dedalus.value.Row;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
@@ -11,8 +11,8 @@ import java.util.function.Consumer;
  * protocol's own failure detector from replacing the logical node. Times are in nanoseconds.
  */
 public final class Heartbeats {
-  static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-  static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  static final long PERIOD_NANOS = Duration.ofMillis(250).toNanos();
+  static final long SILENCE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private Heartbeats() {}
 

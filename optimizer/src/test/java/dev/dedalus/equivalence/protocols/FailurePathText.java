@@ -75,8 +75,10 @@ final class FailurePathText {
               "done@c(id, 0) :~ scan(c, id, _).",
               "done@c(id, n) :~ scan(c, id, k), mark(k, n else -1)."),
           List.of(
-              "done@c(id, 100 * n + 10 * e + t) :~ get(c, id, k), mark(k, n else 0), epoch(e), total(k, t else 0).",
-              "page@c(id | v) :~ get(c, id, k), data(k, v). page@c(id | n) :~ get(c, id, k), mark(k, n). page@c(id) :~ get(c, id, _).",
+              "done@c(id, 100 * n + 10 * e + t) :~ get(c, id, k),"
+                  + " mark(k, n else 0), epoch(e), total(k, t else 0).",
+              "page@c(id | v) :~ get(c, id, k), data(k, v)."
+                  + " page@c(id | n) :~ get(c, id, k), mark(k, n). page@c(id) :~ get(c, id, _).",
               "seen(c, id, v) :- get(c, id, k), data(k, v), !barred(v). done@c(id, count(v)) :~ seen(c, id, v)."));
 
   private static final List<String> CLOCKS =
@@ -84,7 +86,8 @@ final class FailurePathText {
           "mark(k, t) :+ put(_, _, k, _), self::clock(t, _).",
           "mark(k, t) :+ put(_, _, k, _), self::clock(_, t).",
           "mark(k, t) :+ bar(_, _, _), data(k, _), self::clock(_, t).",
-          "table lease(end: int) init (0) keep max(end); lease(t + 25) :+ raise(_, _, _), self::clock(_, t)."
+          "table lease(end: int) init (0) keep max(end);"
+              + " lease(t + 25) :+ raise(_, _, _), self::clock(_, t)."
               + " live() :- lease(end), self::clock(_, t), t < end. data(k, 9) :+ put(_, _, k, _), !live().",
           "stale(k) :- mark(k, n), self::clock(_, t), n < t - 30. dropped(k, v) :- put(_, _, k, _), stale(k), data(k, v).");
 

@@ -30,9 +30,12 @@ import org.junit.jupiter.api.Test;
 class JointPlansTest {
   private static final Path PROGRAMS = Path.of("src/test/resources/dev/dedalus/failures");
 
-  private static Plan plan(String name, int pods, Map<String, Double> shares) throws IOException {
-    CheckedProgram program =
-        Programs.checked(Files.readString(PROGRAMS.resolve(name + ".ded"))).logged();
+  private static String text(String name) throws IOException {
+    return Files.readString(PROGRAMS.resolve(name + ".ded"));
+  }
+
+  private static Plan plan(String text, int pods, Map<String, Double> shares) {
+    CheckedProgram program = Programs.checked(text).logged();
     List<Workload.RequestLoad> requests =
         new TreeMap<>(shares)
             .entrySet().stream()
@@ -50,33 +53,33 @@ class JointPlansTest {
 
   @Test
   void aRareElectionIsAJointStep() throws IOException {
-    Plan plan = plan("epoch-gate", 12, Map.of("ack", 1.0, "elect", 0.001));
+    Plan plan = plan(text("epoch-gate"), 12, Map.of("ack", 1.0, "elect", 0.001));
     assertEquals(List.of("joint-decoupling", "co-hash-partitioning"), rewrites(plan));
     assertEquals(List.of("part"), plan.steps().getLast().step().keys().get("ack"));
   }
 
   @Test
   void aFrequentElectionIsNot() throws IOException {
-    Plan plan = plan("epoch-gate", 12, Map.of("ack", 1.0, "elect", 1.0));
+    Plan plan = plan(text("epoch-gate"), 12, Map.of("ack", 1.0, "elect", 1.0));
     assertFalse(rewrites(plan).contains("joint-decoupling"));
   }
 
   @Test
   void aReplyWithRowsNeedsNoKey() throws IOException {
-    Plan plan = plan("paged-reply", 12, Map.of("add", 1.0, "list", 1.0));
+    Plan plan = plan(text("paged-reply"), 12, Map.of("add", 1.0, "list", 1.0));
     assertEquals(List.of("co-hash-partitioning"), rewrites(plan));
   }
 
   @Test
   void partitionsMayReadTheClock() throws IOException {
-    Plan plan = plan("stamped-quotas", 12, Map.of("take", 1.0));
+    Plan plan = plan(text("stamped-quotas"), 12, Map.of("take", 1.0));
     assertEquals(List.of("joint-decoupling", "co-hash-partitioning"), rewrites(plan));
   }
 
   @Test
   @Tag("tier-2")
   void aLeaderChangeIsExplained() throws IOException {
-    Plan plan = plan("kafka", 40, Map.of("produce", 0.8, "fetch", 0.2));
+    Plan plan = plan(text("kafka"), 40, Map.of("produce", 0.8, "fetch", 0.2));
     assertEquals(List.of("joint-decoupling", "co-hash-partitioning"), rewrites(plan));
     assertEquals(0, plan.predicted().addedHops());
     String notes = String.join("\n", GateNotes.of(ExplainedPlan.of(plan).shown()));
@@ -87,6 +90,22 @@ class JointPlansTest {
     assertTrue(notes.contains("causes no joint step after the start"), notes);
     int pods = 1 + plan.placement().part("broker").partitions();
     assertTrue(notes.contains("The %d pods of one broker fail together".formatted(pods)), notes);
+  }
+
+  @Test
+  @Tag("tier-2")
+  void aLeaseNeedsAnEventForTheReadsThatWait() throws IOException {
+    Map<String, Double> shares = Map.of("write", 1.0, "read", 1.0);
+    String woken = text("hermes-membership");
+    Plan plan = plan(woken, 40, shares);
+    assertEquals(List.of("joint-decoupling", "co-hash-partitioning"), rewrites(plan));
+    String notes = String.join("\n", GateNotes.of(ExplainedPlan.of(plan).shown()));
+    assertTrue(notes.contains("up to 10.0 joint steps a second, and 0.0 for"), notes);
+
+    Plan asPublished = plan(woken.replace(":- woken(k), ", ":- "), 40, shares);
+    List<String> details = ExplainedPlan.of(asPublished).findSequentialRules().getFirst().details();
+    assertTrue(
+        details.getLast().startsWith("joint steps need an event in line 80"), details::toString);
   }
 
   @Test

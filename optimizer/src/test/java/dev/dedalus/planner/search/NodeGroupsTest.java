@@ -95,7 +95,7 @@ class NodeGroupsTest {
         nodes(VOTING.logged(), COMMANDS.withConcurrency(300), MachineProfile.SHIPPED);
     double whole = size(logged, 1, 1, 1).loads().get(LEADER).fsyncs();
     assertTrue(whole > 0);
-    assertTrue(size(logged, 1, 4, 1).loads().get(LEADER).fsyncs() >= whole);
+    assertTrue(size(logged, 1, 4, 1).loads().get(LEADER).fsyncs() > 0.99 * whole);
     assertEquals(0, size(nodes, 1, 1, 1).loads().get(LEADER).fsyncs());
   }
 

@@ -80,13 +80,18 @@ class NormalisedSearchTest {
           reply none(id: int);
           component shop {
             table item(k: int, x: int);
-            item(k, x)      :- stock(_, _, k, x).
-            known(c, id, x) :- ask(c, id, k), item(k, x).
-            unknown(c, id)  :- ask(c, id, k), !item(k, _).
-            done@c(id, x)   :~ known(c, id, x).
-            done@c(id, x)   :~ stock(c, id, _, x).
-            none@c(id)      :~ unknown(c, id).
+            item(k, x)    :- stock(_, _, k, x).
+            known(x)      :- item(_, x).
+            cheap(x)      :- item(k, x), x < k.
+            listed@p(x)   :~ known(x), press(p).
+            offered@p(x)  :~ cheap(x), press(p).
+            done@c(id, x) :~ ask(c, id, k), item(k, x).
+            done@c(id, x) :~ stock(c, id, _, x).
+            none@c(id)    :~ ask(c, id, k), !item(k, _).
           }
+          channel listed(x: int);
+          channel offered(x: int);
+          component press { heard(x) :- listed(x). heard(x) :- offered(x). }
           """,
           "inlining",
           """
@@ -96,11 +101,14 @@ class NormalisedSearchTest {
           reply done(id: int, x: int);
           component shop {
             table item(k: int, x: int);
-            item(k, x)      :- stock(_, _, k, x).
-            known(c, id, x) :- ask(c, id, k), item(k, x).
-            done@c(id, x)   :~ known(c, id, x).
-            done@c(id, x)   :~ stock(c, id, _, x).
+            item(k, x)    :- stock(_, _, k, x).
+            known(x)      :- item(k, x), !ask(_, _, k).
+            listed@p(x)   :~ known(x), press(p).
+            done@c(id, x) :~ ask(c, id, k), item(k, x).
+            done@c(id, x) :~ stock(c, id, _, x).
           }
+          channel listed(x: int);
+          component press { heard(x) :- listed(x). }
           """);
 
   @ParameterizedTest

@@ -1,9 +1,11 @@
 package dev.dedalus.planner.candidates;
 
 import dev.dedalus.analysis.EdbRelations;
+import dev.dedalus.cost.Measurement;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Part;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.Relation;
@@ -21,8 +23,9 @@ import java.util.stream.Stream;
  * (docs/internals/joint-steps.md#finding-the-placement). The simulation decides what is rare, so a
  * wrong workload costs speed, but never correctness.
  */
-final class JointGates implements RewriteFamily {
-  private static final String REWRITE = "joint-decoupling";
+public final class JointGates implements RewriteFamily {
+  /** The rewrite that adds a joint gate. */
+  public static final String REWRITE = "joint-decoupling";
 
   /** The messages per request from which an arrival must stay local to a partition. */
   private static final double FREQUENT = 0.02;
@@ -31,6 +34,31 @@ final class JointGates implements RewriteFamily {
   private static final int BROADCASTS_MAX = 6;
 
   private static final int TABLES_MAX = 12;
+
+  JointGates() {}
+
+  /** Returns the step that moves all rules which depend on no frequent arrival, if there is one. */
+  public static Optional<Step> widest(Placement placement, Part part, Measurement measured) {
+    Set<String> frequent = new TreeSet<>(arrivals(placement, part));
+    frequent.removeIf(name -> measured.messages(name) < FREQUENT);
+    UpstreamCandidates candidates = new UpstreamCandidates(placement, part, _ -> false);
+    return Optional.of(step(placement, part, candidates.named(candidates.independentOf(frequent))))
+        .filter(_ -> !frequent.isEmpty());
+  }
+
+  private static List<String> arrivals(Placement placement, Part part) {
+    EdbRelations edb = EdbRelations.of(placement, part);
+    return part.rules().stream()
+        .flatMap(rule -> rule.literals().stream())
+        .map(BodyItem.Literal::relation)
+        .filter(name -> edb.isArrival(name) && !name.equals(Relation.CLOCK))
+        .toList();
+  }
+
+  private static Step step(Placement placement, Part part, List<String> rules) {
+    String into = PartNames.unused(placement, part.component() + "_coordinator");
+    return Step.moving(REWRITE, part.name(), rules, into);
+  }
 
   @Override
   public List<Replay> propose(SearchContext search, Replay from, Part part) {
@@ -52,12 +80,9 @@ final class JointGates implements RewriteFamily {
       this.from = from;
       this.part = part;
       this.candidates = new UpstreamCandidates(from.placement(), part, search::isFixed);
-      EdbRelations edb = EdbRelations.of(from.placement(), part);
-      part.rules().stream()
-          .flatMap(rule -> rule.literals().stream())
-          .map(BodyItem.Literal::relation)
-          .filter(name -> edb.isArrival(name) && !name.equals(Relation.CLOCK))
-          .forEach(name -> (search.messages(from, name) >= FREQUENT ? staying : rare).add(name));
+      Measurement measured = search.measurement(from);
+      arrivals(from.placement(), part)
+          .forEach(name -> (measured.messages(name) < FREQUENT ? rare : staying).add(name));
     }
 
     /** Moves all rules that it can, and then gives back each table that has the key. */
@@ -119,8 +144,7 @@ final class JointGates implements RewriteFamily {
     private Optional<Replay> moving(List<String> rules, List<String> broadcast) {
       SortedMap<String, List<String>> keys = new TreeMap<>();
       broadcast.forEach(relation -> keys.put(relation, List.of()));
-      String into = PartNames.unused(from.placement(), part.component() + "_coordinator");
-      return search.probe(from, Step.moving(REWRITE, part.name(), rules, into).withKeys(keys));
+      return search.probe(from, step(from.placement(), part, rules).withKeys(keys));
     }
   }
 }

@@ -1,10 +1,13 @@
 package dev.dedalus.planner.search;
 
 import dev.dedalus.analysis.EdbRelations;
+import dev.dedalus.analysis.SharedInputs;
+import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.planner.candidates.JointGates;
 import dev.dedalus.planner.candidates.KeyedGates;
 import dev.dedalus.planner.candidates.Partitionings;
 import dev.dedalus.rewrite.Evidence;
@@ -108,9 +111,9 @@ public final class ObstacleSearch {
   }
 
   private Optional<Obstacle> find() {
+    Loads loads = task.loads(placement, spread);
     Map<String, Double> shares =
-        new SplitEstimate(task.profile(), placement, task.loads(placement, spread), part)
-            .shares(placement, part);
+        new SplitEstimate(task.profile(), placement, loads, part).shares(placement, part);
     ToDoubleFunction<String> share =
         place ->
             rules(place).stream().mapToDouble(rule -> shares.getOrDefault(rule.id(), 0.0)).sum();
@@ -137,7 +140,27 @@ public final class ObstacleSearch {
         ? Optional.empty()
         : Optional.of(
             new Obstacle(
-                part.name(), causes, partitioning(kept).flatMap(this::key), gate(removed)));
+                part.name(),
+                causes,
+                partitioning(kept).flatMap(this::key),
+                jointGate(loads).or(() -> gate(removed))));
+  }
+
+  /** Says why rare events are no joint steps, if a rule lets the clock alone have an effect. */
+  private Optional<String> jointGate(Loads loads) {
+    if (task.goals().disabled().contains(JointGates.REWRITE) || !placement.readsClock(part)) {
+      return Optional.empty();
+    }
+    boolean hasRareRules =
+        JointGates.widest(placement, part, loads.measured())
+            .filter(step -> !step.rules().isEmpty())
+            .isPresent();
+    return SharedInputs.ruleWithoutEvent(edb)
+        .filter(_ -> hasRareRules)
+        .map(rule ->
+            ("joint steps need an event in line %d, which depends on the clock: derive one from the"
+                    + " arrivals of its key, and from a timer with that key")
+                .formatted(rule.shown().span().line()));
   }
 
   /** A keyed gate usually overcomes a counter or the clock. Says why this one remains. */

@@ -1,6 +1,7 @@
 package dev.dedalus.planner.search;
 
 import dev.dedalus.cost.Loads;
+import dev.dedalus.cost.Measurement;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Plan;
@@ -183,10 +184,8 @@ final class SearchSpace implements SearchContext {
   }
 
   @Override
-  public double messages(Replay replay, String relation) {
-    return state(replay).loads().measured().messages().values().stream()
-        .mapToDouble(sent -> sent.getOrDefault(relation, 0.0))
-        .sum();
+  public Measurement measurement(Replay replay) {
+    return state(replay).loads().measured();
   }
 
   @Override

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A counter before a gate has no hole and no repeat, whatever happens to the processes. */
 @Timeout(900)
-abstract class NumberingCases {
+abstract class NumberingIT {
   static final String NAME = "numbering";
 
   static final String PROGRAM = "node-image/src/test/resources/dev/dedalus/node/numbering.ded";
@@ -46,7 +46,7 @@ abstract class NumberingCases {
 
   private final String rewrite;
 
-  NumberingCases(String rewrite) {
+  NumberingIT(String rewrite) {
     this.rewrite = rewrite;
   }
 
