@@ -21,6 +21,7 @@ import dev.dedalus.planner.explain.Paragraph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -30,9 +31,11 @@ import java.util.stream.Stream;
 public final class AnalysisReport {
   private final Analysis analysis;
   private final Plan plan;
+  private final Optional<ObservedLoad.Joint> joint;
   private final List<String> lines = new ArrayList<>();
 
-  private AnalysisReport(Analysis analysis) {
+  private AnalysisReport(Analysis analysis, Optional<ObservedLoad.Joint> joint) {
+    this.joint = joint;
     this.analysis = analysis;
     this.plan = analysis.deployment().plan();
   }
@@ -46,7 +49,7 @@ public final class AnalysisReport {
 
   /** Compares a load with the plan, and returns the result in a format other than SVG. */
   public static String of(Deployment deployment, ObservedLoad load, Explanation.Format format) {
-    AnalysisReport report = new AnalysisReport(Analysis.of(deployment, load));
+    AnalysisReport report = new AnalysisReport(Analysis.of(deployment, load), load.joint());
     return switch (format) {
       case text -> report.text();
       case json -> report.json().toString();
@@ -58,6 +61,12 @@ public final class AnalysisReport {
     add("Load:", format("%,.0f requests/s", analysis.perSecond()) + transport());
     add("Requests:", mix());
     add("Bottleneck:", bottleneck());
+    joint.ifPresent(steps ->
+        add(
+            "Joint:",
+            format(
+                "%s takes %.1f joint steps a second, which wait %.1f ms each for votes",
+                steps.coordinator(), steps.perSecond(), steps.meanMillis())));
     TextTable table =
         new TextTable("part", "#pods", "#predicted us", "#measured us", "#busy", "#skew");
     for (PartCosts part : analysis.parts()) {
@@ -163,6 +172,11 @@ public final class AnalysisReport {
           .put("skew", rounded(part.skew()));
     }
     analysis.bottleneck().ifPresent(part -> json.put("bottleneck", part.name()));
+    joint.ifPresent(steps ->
+        json.putObject("jointSteps")
+            .put("coordinator", steps.coordinator())
+            .put("perSecond", rounded(steps.perSecond()))
+            .put("meanMillis", rounded(steps.meanMillis())));
     json.set("patch", analysis.remedy().patch());
     if (analysis.remedy().result() instanceof PlanResult.Planned(Plan next)) {
       json.putObject("afterPatch")

@@ -112,7 +112,7 @@ record NodeSample(BenchTarget.Member process, long replies, MetricsText page) {
     return steps == 0 ? 0 : taken / steps;
   }
 
-  private double grown(NodeSample before, String name) {
+  double grown(NodeSample before, String name) {
     return Math.max(0, page.sum(name) - before.page.sum(name));
   }
 }

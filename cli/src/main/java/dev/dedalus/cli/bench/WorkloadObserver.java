@@ -6,8 +6,10 @@ import dev.dedalus.plan.ClientTransport;
 import dev.dedalus.plan.Prediction;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -79,7 +81,25 @@ public final class WorkloadObserver {
         replies * 1e9 / elapsed.toNanos(),
         transport(),
         atRouters(page -> page.sums("dedalus_messages_sent_total", "relation")),
-        nodes);
+        nodes,
+        joint(elapsed));
+  }
+
+  private Optional<ObservedLoad.Joint> joint(Duration elapsed) {
+    List<ObservedLoad.Joint> coordinators = new ArrayList<>();
+    for (int i = 0; i < after.size(); i++) {
+      double steps = after.get(i).grown(before.get(i), "dedalus_joint_steps_total");
+      double seconds = after.get(i).grown(before.get(i), "dedalus_joint_seconds_total");
+      if (steps > 0) {
+        coordinators.add(
+            new ObservedLoad.Joint(
+                after.get(i).process().name(),
+                steps * 1e9 / elapsed.toNanos(),
+                1e3 * seconds / steps));
+      }
+    }
+    return coordinators.stream()
+        .max(Comparator.comparingDouble(one -> one.perSecond() * one.meanMillis()));
   }
 
   private ClientTransport transport() {

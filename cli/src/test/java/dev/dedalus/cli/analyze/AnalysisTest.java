@@ -145,7 +145,8 @@ class AnalysisTest {
               leaderMicros / (node.part().equals("leader") ? 1 : 5),
               steps));
     }
-    return new ObservedLoad(perSecond, transport, new TreeMap<>(Map.of("command", 1_000.0)), nodes);
+    return new ObservedLoad(
+        perSecond, transport, new TreeMap<>(Map.of("command", 1_000.0)), nodes, Optional.empty());
   }
 
   private static BenchReport.Node node(String name, String part, double micros, double steps) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +52,8 @@ class ObservedCostsTest {
     for (int router = 0; router < plan.routers(); router++) {
       nodes.add(node("router", Objects.requireNonNull(loads.get("router")), router));
     }
-    ObservedLoad load = new ObservedLoad(1, ClientTransport.BINARY, new TreeMap<>(), nodes);
+    ObservedLoad load =
+        new ObservedLoad(1, ClientTransport.BINARY, new TreeMap<>(), nodes, Optional.empty());
     MachineProfile observed =
         new ObservedCosts(plan, load, MachineProfile.SHIPPED, ClientCalls.BINARY, _ -> 1).profile();
 

@@ -3,6 +3,9 @@ package dev.dedalus.cli.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.cli.Outcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +41,22 @@ class JointGateIT extends NumberingIT {
       open.forEach(request -> request.cancel(false));
       NumberingLoad.requireStored(load.acknowledged(), temporary, NAME);
       assertTrue(metric(running, "dedalus_joint_steps_total") > 2);
+    }
+  }
+
+  @Test
+  @Tag("slow-kills")
+  void anAnalysisShowsTheRateOfJointSteps() throws Exception {
+    try (Running running = start(2);
+        NumberingLoad load = new NumberingLoad(running)) {
+      load.start();
+      load.awaitProgress(running);
+      Outcome analysis = InProcess.run(temporary, "explain", "--analyze", NAME, "--output", "json");
+      assertEquals(0, analysis.status(), analysis.errors());
+      JsonNode joint = new ObjectMapper().readTree(analysis.out()).path("jointSteps");
+      assertEquals(SEQUENCER, joint.path("coordinator").asText());
+      assertTrue(joint.path("perSecond").asDouble() > 0 && joint.path("meanMillis").asDouble() > 0);
+      load.stop();
     }
   }
 
