@@ -89,7 +89,8 @@ final class FailurePathText {
           "table lease(end: int) init (0) keep max(end);"
               + " lease(t + 25) :+ raise(_, _, _), self::clock(_, t)."
               + " live() :- lease(end), self::clock(_, t), t < end. data(k, 9) :+ put(_, _, k, _), !live().",
-          "stale(k) :- mark(k, n), self::clock(_, t), n < t - 30. dropped(k, v) :- put(_, _, k, _), stale(k), data(k, v).");
+          "stale(k) :- mark(k, n), self::clock(_, t), n < t - 30."
+              + " dropped(k, v) :- put(_, _, k, _), stale(k), data(k, v).");
 
   private static final List<String> KEEPS =
       List.of("", "", "keeps epoch, data", "keeps data, mark", "keeps epoch, barred, mark, open");

@@ -148,7 +148,7 @@ enum GateKind {
               .withKeys(keys));
     }
     Collections.shuffle(steps, random);
-    return steps;
+    return List.copyOf(steps);
   }
 
   /** The replies that need only upstream relations, and can therefore overtake a batch. */

@@ -1,7 +1,6 @@
 package dev.dedalus.planner.candidates;
 
 import dev.dedalus.analysis.EdbRelations;
-import dev.dedalus.cost.Measurement;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Part;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
@@ -38,9 +38,10 @@ public final class JointGates implements RewriteFamily {
   JointGates() {}
 
   /** Returns the step that moves all rules which depend on no frequent arrival, if there is one. */
-  public static Optional<Step> widest(Placement placement, Part part, Measurement measured) {
+  public static Optional<Step> widest(
+      Placement placement, Part part, ToDoubleFunction<String> messages) {
     Set<String> frequent = new TreeSet<>(arrivals(placement, part));
-    frequent.removeIf(name -> measured.messages(name) < FREQUENT);
+    frequent.removeIf(name -> messages.applyAsDouble(name) < FREQUENT);
     UpstreamCandidates candidates = new UpstreamCandidates(placement, part, _ -> false);
     return Optional.of(step(placement, part, candidates.named(candidates.independentOf(frequent))))
         .filter(_ -> !frequent.isEmpty());
@@ -80,9 +81,8 @@ public final class JointGates implements RewriteFamily {
       this.from = from;
       this.part = part;
       this.candidates = new UpstreamCandidates(from.placement(), part, search::isFixed);
-      Measurement measured = search.measurement(from);
       arrivals(from.placement(), part)
-          .forEach(name -> (measured.messages(name) < FREQUENT ? rare : staying).add(name));
+          .forEach(name -> (search.messages(from, name) < FREQUENT ? rare : staying).add(name));
     }
 
     /** Moves all rules that it can, and then gives back each table that has the key. */

@@ -1,6 +1,5 @@
 package dev.dedalus.planner.candidates;
 
-import dev.dedalus.cost.Measurement;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.Step;
@@ -35,8 +34,8 @@ public interface SearchContext {
   /** Whether a part has a partitioning that spreads its load in the simulation. */
   boolean spreadsLoad(Replay replay, Part part);
 
-  /** Returns the counts of a placement's simulation. */
-  Measurement measurement(Replay replay);
+  /** Returns how many messages of a relation all senders together send for a request. */
+  double messages(Replay replay, String relation);
 
   /** Returns the fraction of a part's work that each rule causes, by rule id. */
   Map<String, Double> shares(Replay replay, Part part);

@@ -152,7 +152,7 @@ public final class ObstacleSearch {
       return Optional.empty();
     }
     boolean hasRareRules =
-        JointGates.widest(placement, part, loads.measured())
+        JointGates.widest(placement, part, loads.measured()::messages)
             .filter(step -> !step.rules().isEmpty())
             .isPresent();
     return SharedInputs.ruleWithoutEvent(edb)

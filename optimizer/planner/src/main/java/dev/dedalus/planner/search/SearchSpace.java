@@ -1,7 +1,6 @@
 package dev.dedalus.planner.search;
 
 import dev.dedalus.cost.Loads;
-import dev.dedalus.cost.Measurement;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Plan;
@@ -184,8 +183,8 @@ final class SearchSpace implements SearchContext {
   }
 
   @Override
-  public Measurement measurement(Replay replay) {
-    return state(replay).loads().measured();
+  public double messages(Replay replay, String relation) {
+    return state(replay).loads().measured().messages(relation);
   }
 
   @Override
