@@ -23,7 +23,7 @@ enum ProductModule {
       "semantics.lint semantics.notation semantics.replicated semantics.work",
       "semantics.check placement"),
   EVALUATOR(List.of(LANGUAGE), "evaluate.ir", "evaluate replication", "query"),
-  RUNTIME(List.of(EVALUATOR), "courier gate"),
+  RUNTIME(List.of(EVALUATOR), "courier gate gate.ordered"),
   REWRITES(
       List.of(EVALUATOR),
       "analysis certificate.gates certificate.roles certificate.sharding certificate.watermark",

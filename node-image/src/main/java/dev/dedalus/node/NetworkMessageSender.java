@@ -1,9 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.node.flow.MessageSender;
-import dev.dedalus.node.gate.GateWriter;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Routing;
 import dev.dedalus.placement.Shard;
@@ -18,7 +16,6 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
@@ -36,7 +33,6 @@ final class NetworkMessageSender implements MessageSender {
   private final Transport network;
   private final ObjIntConsumer<Fact> toSelf;
   private final NodeCounters counters;
-  private final Optional<GateWriter> gate;
   private final Map<PhysicalNode, String> names = new HashMap<>();
 
   /**
@@ -60,11 +56,6 @@ final class NetworkMessageSender implements MessageSender {
     this.network = network;
     this.toSelf = toSelf;
     this.counters = counters;
-    this.gate =
-        settings
-            .placement()
-            .gateAt(self.part())
-            .map(found -> new GateWriter(settings.placement(), found, self, this::toPeer));
   }
 
   private NetworkMessageSender(NetworkMessageSender other, Shard shard) {
@@ -77,7 +68,6 @@ final class NetworkMessageSender implements MessageSender {
     this.network = other.network;
     this.toSelf = other.toSelf;
     this.counters = other.counters;
-    this.gate = other.gate;
   }
 
   /** Returns the sender of another hosted shard. Flushing either sender flushes both. */
@@ -89,8 +79,8 @@ final class NetworkMessageSender implements MessageSender {
     return relations.tag(relations.number(relation), shard.index());
   }
 
-  /** Stages a message for a node, by its physical name. */
-  void toPeer(String name, String relation, Row row) {
+  @Override
+  public void toPeer(String name, String relation, Row row) {
     network.send(name, tag(relation), null, row);
   }
 
@@ -120,26 +110,6 @@ final class NetworkMessageSender implements MessageSender {
         toPeer(name, message.relation(), message.row());
       }
     }
-  }
-
-  @Override
-  public void handOver(long number, StepBatch batch) {
-    gate.orElseThrow().handOver(number, batch);
-  }
-
-  @Override
-  public void acknowledge(String before, long number) {
-    gate.orElseThrow().acknowledge(before, number);
-  }
-
-  @Override
-  public void seal(String before, long number, Message message) {
-    gate.orElseThrow().seal(before, number, message);
-  }
-
-  @Override
-  public void release(long number) {
-    gate.orElseThrow().release(number);
   }
 
   @Override

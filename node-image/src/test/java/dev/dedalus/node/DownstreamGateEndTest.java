@@ -119,6 +119,15 @@ class DownstreamGateEndTest {
   }
 
   @Test
+  void theCombinedFirstBatchIsInTheOrderOfItsTicks() {
+    DownstreamGateEnd gate = behind(1, "store-0-0", "store-0-1");
+    gate.arrived("store-0-0", GateFixtures.row(0, 1, 0, 7));
+    gate.arrived("store-0-0", GateFixtures.end(0, 1));
+    comes(gate, "store-0-1", 0, 8);
+    assertEquals(Optional.of(new StepBatch(List.of(passes(0, 8), passes(1, 7)))), gate.take(true));
+  }
+
+  @Test
   void nodesBeforeHaveTheirTurns() {
     DownstreamGateEnd gate = behind(1, "store-0-0", "store-0-1");
     comes(gate, "store-0-0", 0, 0);

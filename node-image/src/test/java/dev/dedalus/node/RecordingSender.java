@@ -1,9 +1,10 @@
 package dev.dedalus.node;
 
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.node.gate.UnsentMessages;
+import dev.dedalus.placement.Gate;
+import dev.dedalus.value.Row;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,24 +33,19 @@ final class RecordingSender implements MessageSender, UnsentMessages {
     }
   }
 
+  /** Records the messages of the gates in {@link GateFixtures}, except the rows of batches. */
   @Override
-  public void handOver(long number, StepBatch batch) {
-    posted.add("batch " + number);
-  }
-
-  @Override
-  public void acknowledge(String before, long number) {
-    posted.add(before + " " + number + " taken");
-  }
-
-  @Override
-  public void seal(String before, long number, Message message) {
-    posted.add(before + " " + number + " " + message.relation() + message.row());
-  }
-
-  @Override
-  public void release(long number) {
-    posted.add("release " + number);
+  public void toPeer(String name, String relation, Row row) {
+    Gate gate = GateFixtures.SEALED;
+    if (relation.equals(gate.end().name())) {
+      posted.add("batch " + row.get(0));
+    } else if (relation.equals(gate.released().name())) {
+      posted.add("release " + row.get(0));
+    } else if (relation.equals(gate.taken().name())) {
+      posted.add(name + " " + row.get(0) + " taken");
+    } else if (relation.equals(gate.sealed("log"))) {
+      posted.add(name + " " + row.get(0) + " log" + row.slice(2, row.arity()));
+    }
   }
 
   @Override

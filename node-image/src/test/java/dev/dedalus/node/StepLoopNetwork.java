@@ -4,7 +4,6 @@ import dev.dedalus.engine.CompiledNode;
 import dev.dedalus.engine.io.NetworkContext;
 import dev.dedalus.engine.io.StoredGateRows;
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.frame.MalformedFrameException;
@@ -13,7 +12,6 @@ import dev.dedalus.node.gate.DownstreamGateEnd;
 import dev.dedalus.node.gate.GateContext;
 import dev.dedalus.node.gate.GateEnd;
 import dev.dedalus.node.gate.GateMetrics;
-import dev.dedalus.node.gate.GateWriter;
 import dev.dedalus.node.gate.UpstreamGateEnd;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
@@ -88,14 +86,7 @@ final class StepLoopNetwork {
 
   private StepLoop agent(Placement placement, PhysicalNode node) {
     Gate gate = placement.gateAt(node.part()).orElseThrow();
-    String self = node.name();
-    GateWriter.Sink sink =
-        (to, relation, row) -> {
-          if (!isLeftOut(gate, relation)) {
-            put(new Sent(self, to, new Fact(relation, row), true));
-          }
-        };
-    MessageSender sender = new MemoryPost(new GateWriter(placement, gate, node, sink));
+    MessageSender sender = new MemoryPost(gate, node.name());
     NodeCounters counters = new NodeCounters(new SimpleMeterRegistry());
     RuleExecutor executor = machine(placement, node, counters);
     ShardStepper whole =
@@ -246,10 +237,12 @@ final class StepLoopNetwork {
 
   /** Sends replies to the client and the rest through the gate. */
   private final class MemoryPost implements MessageSender {
-    private final GateWriter writer;
+    private final Gate gate;
+    private final String self;
 
-    private MemoryPost(GateWriter writer) {
-      this.writer = writer;
+    private MemoryPost(Gate gate, String self) {
+      this.gate = gate;
+      this.self = self;
     }
 
     @Override
@@ -258,23 +251,10 @@ final class StepLoopNetwork {
     }
 
     @Override
-    public void handOver(long number, StepBatch batch) {
-      writer.handOver(number, batch);
-    }
-
-    @Override
-    public void acknowledge(String before, long number) {
-      writer.acknowledge(before, number);
-    }
-
-    @Override
-    public void seal(String before, long number, Message message) {
-      writer.seal(before, number, message);
-    }
-
-    @Override
-    public void release(long number) {
-      writer.release(number);
+    public void toPeer(String name, String relation, Row row) {
+      if (!isLeftOut(gate, relation)) {
+        put(new Sent(self, name, new Fact(relation, row), true));
+      }
     }
 
     @Override

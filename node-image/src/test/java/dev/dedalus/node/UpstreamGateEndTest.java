@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.gate.ordered.OrderedUpstream;
 import dev.dedalus.node.gate.UpstreamGateEnd;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,7 @@ class UpstreamGateEndTest {
     assertEquals(List.of("1 of the machine"), sender.taken());
     one.stepped(ONE, List.of(), 2);
     one.stepped(List.of(), List.of(), 3);
-    one.stepped(ONE, List.of(), UpstreamGateEnd.MESSAGES_MAX - 5);
+    one.stepped(ONE, List.of(), OrderedUpstream.MESSAGES_MAX - 5);
     assertFalse(one.takesArrivals());
     assertEquals(List.of("batch 0", "batch 1"), sender.taken());
     taken(one, "behind-0-0", 0);
@@ -104,9 +105,9 @@ class UpstreamGateEndTest {
     taken(gate, "behind-0-0", 0);
     gate.arrived("behind-0-1", GateFixtures.sealed(0, GateFixtures.log(3, 2)));
     gate.arrived("behind-0-1", GateFixtures.sealed(0, GateFixtures.log(4)));
-    assertEquals(List.of("batch 0", "batch 1"), sender.taken());
+    assertEquals(List.of("batch 0", "batch 0", "batch 1", "batch 1"), sender.taken());
     taken(gate, "behind-0-1", 0);
-    assertEquals(List.of("release 0", "log(3, {1, 2})", "log(4, {})"), sender.taken());
+    assertEquals(List.of("release 0", "release 0", "log(3, {1, 2})", "log(4, {})"), sender.taken());
   }
 
   @Test
@@ -114,23 +115,23 @@ class UpstreamGateEndTest {
     UpstreamGateEnd gate = before("behind-0-0", "behind-0-1");
     gate.stepped(ONE, GateFixtures.sends(1), 0);
     gate.stepped(ONE, GateFixtures.sends(2), 0);
-    assertEquals(List.of("batch 0", "batch 1"), sender.taken());
+    assertEquals(List.of("batch 0", "batch 0", "batch 1", "batch 1"), sender.taken());
     taken(gate, "behind-0-1", 0);
     taken(gate, "behind-0-1", 1);
     assertEquals(List.of(), sender.taken());
     taken(gate, "behind-0-0", 0);
-    assertEquals(List.of("release 0", "ack(1)"), sender.taken());
+    assertEquals(List.of("release 0", "release 0", "ack(1)"), sender.taken());
     taken(gate, "behind-0-0", 1);
-    assertEquals(List.of("release 1", "ack(2)"), sender.taken());
+    assertEquals(List.of("release 1", "release 1", "ack(2)"), sender.taken());
   }
 
   @Test
   void takesNoArrivalsAtTheLimitOfBatches() {
-    for (int i = 0; i < UpstreamGateEnd.BATCHES_MAX; i++) {
+    for (int i = 0; i < OrderedUpstream.BATCHES_MAX; i++) {
       assertTrue(one.takesArrivals());
       one.stepped(ONE, List.of(), 0);
     }
-    assertEquals(UpstreamGateEnd.BATCHES_MAX, one.outstanding());
+    assertEquals(OrderedUpstream.BATCHES_MAX, one.outstanding());
     assertFalse(one.takesArrivals());
     taken(one, "behind-0-0", 0);
     assertTrue(one.takesArrivals());
@@ -139,7 +140,7 @@ class UpstreamGateEndTest {
   @Test
   void takesNoArrivalsAtTheLimitOfMessages() {
     one.stepped(ONE, List.of(), 0);
-    long[] ids = new long[UpstreamGateEnd.MESSAGES_MAX - 1];
+    long[] ids = new long[OrderedUpstream.MESSAGES_MAX - 1];
     one.stepped(List.of(), GateFixtures.sends(ids), 0);
     assertTrue(one.takesArrivals());
     one.stepped(List.of(), GateFixtures.sends(1), 0);

@@ -1,12 +1,6 @@
 package dev.dedalus.node.gate;
 
-/** The outgoing messages that a rule executor holds until the gate releases them. */
-public interface UnsentMessages {
-  /** Sends up to {@code most} of the oldest messages. */
-  default void send(int most) {}
+import dev.dedalus.gate.ordered.StoredMessages;
 
-  /** Returns the size of the messages. */
-  default long unsentBytes() {
-    return 0;
-  }
-}
+/** The outgoing messages that a rule executor holds until the gate releases them. */
+public interface UnsentMessages extends StoredMessages {}
