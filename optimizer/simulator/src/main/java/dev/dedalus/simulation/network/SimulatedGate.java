@@ -1,53 +1,64 @@
 package dev.dedalus.simulation.network;
 
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.SealedMessages;
 import dev.dedalus.evaluate.StepBatch;
-import dev.dedalus.evaluate.StepBatch.Entry;
 import dev.dedalus.evaluate.StepResult;
+import dev.dedalus.gate.ordered.GateHost;
+import dev.dedalus.gate.ordered.OrderedDownstream;
+import dev.dedalus.gate.ordered.OrderedEnd;
+import dev.dedalus.gate.ordered.OrderedUpstream;
+import dev.dedalus.gate.ordered.StoredMessages;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An ordered or acknowledged gate of one logical node in a simulated network. Batches,
- * acknowledgements and releases are in flight until a node takes them, and keep their order between
- * two nodes.
+ * Hosts the ends of an ordered or acknowledged gate of one logical node. Batches, acknowledgements
+ * and releases are in flight until a node takes them. Each kind keeps its order between two nodes.
+ * The simulation ignores the upstream node's window, which only delays arrivals.
  */
 final class SimulatedGate {
-  private final boolean acknowledged;
-  private final List<Lane> lanes;
-  private final Map<PhysicalNode, List<Lane>> outgoing;
-  private final Map<PhysicalNode, List<Lane>> incoming;
-  private final Map<PhysicalNode, WaitingSends> waiting = new HashMap<>();
-  private final boolean freezes;
-  private final Set<String> sealed;
+  private static final long NO_LIMIT = Long.MAX_VALUE;
 
-  /**
-   * The messages on sealed channels, by the upstream node and its number of batches at the time.
-   */
-  private final Map<PhysicalNode, SortedMap<Long, SealedMessages>> pieces = new HashMap<>();
+  private final Gate gate;
+  private final boolean acknowledged;
+  private final List<PhysicalNode> before;
+  private final List<PhysicalNode> behind;
+
+  /** The relations whose rows complete a batch, an acknowledgement or a release. */
+  private final Set<String> completing;
+
+  private final String batchEnd;
+  private final Map<PhysicalNode, OrderedEnd> ends = new LinkedHashMap<>();
+  private final Map<PhysicalNode, List<Lane>> incoming = new HashMap<>();
+  private final List<Message> leaving = new ArrayList<>();
+
+  /** The rows in flight from one node to another. */
+  private record Lane(PhysicalNode from, Deque<Fact> batches, Deque<Fact> signals) {}
 
   private SimulatedGate(Gate gate, List<PhysicalNode> before, List<PhysicalNode> behind) {
+    // The messages of a single partition are complete, so the simulation sends them directly.
+    this.gate = behind.size() > 1 ? gate : gate.sealing(new TreeSet<>());
     this.acknowledged = gate.delivery() == Gate.Delivery.ACKNOWLEDGED;
-    this.freezes = acknowledged && behind.size() > 1;
-    this.sealed = gate.sealed();
-    this.lanes =
-        before.stream().flatMap(from -> behind.stream().map(to -> new Lane(from, to))).toList();
-    this.outgoing = lanes.stream().collect(Collectors.groupingBy(lane -> lane.before));
-    this.incoming = lanes.stream().collect(Collectors.groupingBy(lane -> lane.behind));
+    this.before = before;
+    this.behind = behind;
+    this.completing = gate.signals().stream().map(Relation::name).collect(Collectors.toSet());
+    this.batchEnd = gate.end().name();
     end();
   }
 
@@ -68,219 +79,162 @@ final class SimulatedGate {
     return gates;
   }
 
-  /** The traffic between one upstream and one downstream node, counted in batches. */
-  private static final class Lane {
-    private final PhysicalNode before;
-    private final PhysicalNode behind;
-    private final Deque<StepBatch> batches = new ArrayDeque<>();
-    private long handedOver;
-    private long applied;
-    private long acknowledged;
-    private long released;
-
-    private Lane(PhysicalNode before, PhysicalNode behind) {
-      this.before = before;
-      this.behind = behind;
-    }
-
-    private void end() {
-      batches.clear();
-      handedOver = 0;
-      applied = 0;
-      acknowledged = 0;
-      released = 0;
-    }
-  }
-
   /** Ends the logical node's incarnation, and returns the messages that are lost. */
   List<Message> end() {
     List<Message> lost = new ArrayList<>();
-    waiting.values().forEach(sends -> lost.addAll(sends.upTo(Long.MAX_VALUE)));
-    pieces.clear();
-    lanes.forEach(lane -> {
-      lane.end();
-      waiting.put(lane.before, new WaitingSends());
-      waiting.put(lane.behind, new WaitingSends());
-    });
+    ends.values().forEach(end -> lost.addAll(end.held()));
+    incoming.clear();
+    for (PhysicalNode node : before) {
+      Host host = new Host(node, behind);
+      ends.put(node, new OrderedUpstream(gate, host.peers(), host, host, NO_LIMIT));
+    }
+    for (PhysicalNode node : behind) {
+      Host host = new Host(node, before);
+      ends.put(
+          node, new OrderedDownstream(gate, host.peers(), behind.size(), host, host, NO_LIMIT));
+    }
     return lost;
   }
 
-  private List<Lane> from(PhysicalNode node) {
-    return outgoing.getOrDefault(node, List.of());
+  /** Opens the lanes from a node to the other end, and collects what the node's end sends. */
+  private final class Host implements GateHost, StoredMessages {
+    private final Map<String, Lane> outgoing = new LinkedHashMap<>();
+
+    Host(PhysicalNode node, List<PhysicalNode> others) {
+      for (PhysicalNode other : others) {
+        Lane lane = new Lane(node, new ArrayDeque<>(), new ArrayDeque<>());
+        outgoing.put(other.name(), lane);
+        incoming.computeIfAbsent(other, _ -> new ArrayList<>()).add(lane);
+      }
+    }
+
+    List<String> peers() {
+      return List.copyOf(outgoing.keySet());
+    }
+
+    @Override
+    public void send(Message message) {
+      leaving.add(message);
+    }
+
+    @Override
+    public void toPeer(String name, String relation, Row row) {
+      Lane lane = Objects.requireNonNull(outgoing.get(name));
+      boolean isBatch = relation.equals(batchEnd) || gate.channels().contains(relation);
+      (isBatch ? lane.batches() : lane.signals()).add(new Fact(relation, row));
+    }
+
+    @Override
+    public long bytes(Row row) {
+      return 0;
+    }
+  }
+
+  private OrderedEnd at(PhysicalNode node) {
+    return Objects.requireNonNull(ends.get(node));
   }
 
   private List<Lane> to(PhysicalNode node) {
     return incoming.getOrDefault(node, List.of());
   }
 
-  /** Returns the number of a node's batches that all downstream partitions have acknowledged. */
-  private long acknowledged(PhysicalNode before) {
-    return from(before).stream().mapToLong(lane -> lane.acknowledged).min().orElse(0);
-  }
-
   /** Returns the number of nodes that receive a node's batches. */
-  int readers(PhysicalNode before) {
-    return from(before).size();
+  int readers(PhysicalNode node) {
+    return before.contains(node) ? behind.size() : 0;
   }
 
-  /**
-   * Whether a node may take other arrivals, which requires that it has started and is not frozen.
-   */
+  /** Whether a node may take a step without a batch. Behind an ordered gate, that step is idle. */
   boolean isOpen(PhysicalNode node) {
-    return to(node).stream()
-        .allMatch(lane -> lane.applied > 0 && !(freezes && lane.applied > lane.released));
+    return !(at(node) instanceof OrderedDownstream end)
+        || (acknowledged ? end.takesArrivals() : end.hasStarted());
   }
 
   /** Whether a node can take a batch. To start, it needs the first batch of every upstream node. */
   boolean offers(PhysicalNode node) {
-    List<Lane> to = to(node);
-    return to.stream().anyMatch(lane -> !lane.batches.isEmpty())
-        && to.stream().allMatch(lane -> lane.applied > 0 || !lane.batches.isEmpty());
+    return offered(node) > 0;
   }
 
   /** Returns the number of lanes from which a node can take its next batch. */
   int offered(PhysicalNode node) {
-    return offers(node)
-        ? (int) to(node).stream().filter(lane -> !lane.batches.isEmpty()).count()
-        : 0;
+    int offering = offering(node).size();
+    return offering == before.size() || hasStarted(node) ? offering : 0;
   }
 
-  /** Returns the number of lanes on which an acknowledgement or a release waits for a node. */
-  int signals(PhysicalNode node) {
-    return acknowledged ? (int) lanes.stream().filter(lane -> signals(lane, node)).count() : 0;
+  private boolean hasStarted(PhysicalNode node) {
+    return at(node) instanceof OrderedDownstream end && end.hasStarted();
   }
 
-  /** Describes the lanes that start at a node, and the sends that the node holds back. */
-  String state(PhysicalNode node) {
-    StringBuilder text = new StringBuilder(waitingOf(node).toString());
-    for (Lane lane : from(node)) {
-      text.append(List.of(lane.handedOver, lane.applied, lane.acknowledged, lane.released));
-      text.append(lane.batches);
-    }
-    pieces
-        .getOrDefault(node, new TreeMap<>())
-        .forEach((batches, messages) -> text.append(batches).append(messages.united()));
-    return text.toString();
-  }
-
-  /**
-   * Takes the next batch of some upstream node. At the start, it takes the first batches of all,
-   * because all first steps are one step of the logical node.
-   */
-  StepBatch take(PhysicalNode node, Choices random, NetworkListener listener) {
-    List<Lane> offering = to(node).stream().filter(lane -> !lane.batches.isEmpty()).toList();
-    boolean begins = offering.stream().allMatch(lane -> lane.applied == 0);
-    List<Lane> taken =
-        begins || offering.size() == 1
-            ? offering
-            : List.of(offering.get(random.nextInt(offering.size())));
-    List<Entry> entries = new ArrayList<>();
-    for (Lane lane : taken) {
-      entries.addAll(lane.batches.remove().entries());
-      lane.applied++;
-      if (acknowledged) {
-        listener.applied(node, lane.before);
-      }
-    }
-    entries.sort(Comparator.comparingInt(Entry::tick));
-    return new StepBatch(entries);
-  }
-
-  /**
-   * Records a node's step.
-   *
-   * @return the messages that leave at once
-   */
-  List<Message> stepped(PhysicalNode node, StepResult result, NetworkListener listener) {
-    List<Lane> from = from(node);
-    for (Lane lane : from) {
-      lane.batches.addAll(result.batches());
-      lane.handedOver += result.batches().size();
-    }
-    if (!acknowledged) {
-      return result.sends();
-    }
-    if (!result.batches().isEmpty()) {
-      listener.handedOver(node, result.batches().size());
-    }
-    if (!from.isEmpty()) {
-      return leaving(node, from.getFirst().handedOver, acknowledged(node), result.sends());
-    }
-    Lane lane = to(node).getFirst();
-    return freezes
-        ? leaving(node, lane.applied, lane.released, unsealed(lane, result.sends()))
-        : result.sends();
-  }
-
-  /**
-   * Returns the messages that a downstream node sends itself. Those on sealed channels go to the
-   * upstream node.
-   */
-  private List<Message> unsealed(Lane lane, List<Message> sends) {
-    List<Message> own = new ArrayList<>();
-    for (Message message : sends) {
-      if (sealed.contains(message.relation())) {
-        pieces
-            .computeIfAbsent(lane.before, none -> new TreeMap<>())
-            .computeIfAbsent(lane.applied, none -> new SealedMessages())
-            .add(message);
-      } else {
-        own.add(message);
-      }
-    }
-    return own;
-  }
-
-  /**
-   * Returns the messages that an upstream node sends for its downstream nodes, once they have
-   * acknowledged this many batches.
-   */
-  private List<Message> united(PhysicalNode before, long batches) {
-    SortedMap<Long, SealedMessages> known = pieces.getOrDefault(before, new TreeMap<>());
-    SortedMap<Long, SealedMessages> complete = known.headMap(batches + 1);
-    List<Message> united = new ArrayList<>();
-    complete.values().forEach(each -> united.addAll(each.united()));
-    complete.clear();
-    return united;
-  }
-
-  private List<Message> leaving(
-      PhysicalNode node, long batches, long acknowledged, List<Message> sends) {
-    WaitingSends waits = waitingOf(node);
-    waits.add(batches, sends);
-    return waits.upTo(acknowledged);
-  }
-
-  private WaitingSends waitingOf(PhysicalNode node) {
-    return waiting.computeIfAbsent(node, none -> new WaitingSends());
+  private List<Lane> offering(PhysicalNode node) {
+    return to(node).stream().filter(lane -> !lane.batches().isEmpty()).toList();
   }
 
   /** Whether an acknowledgement or a release is in flight to a node. */
   boolean hasSignal(PhysicalNode node) {
-    return acknowledged && lanes.stream().anyMatch(lane -> signals(lane, node));
+    return signals(node) > 0;
   }
 
-  private boolean signals(Lane lane, PhysicalNode node) {
-    return lane.before.equals(node)
-        ? lane.applied > lane.acknowledged
-        : freezes && lane.behind.equals(node) && acknowledged(lane.before) > lane.released;
+  /** Returns the number of lanes on which an acknowledgement or a release waits for a node. */
+  int signals(PhysicalNode node) {
+    return signalling(node).size();
   }
 
-  /**
-   * Lets a node take an acknowledgement or a release.
-   *
-   * @return the messages that this releases
-   */
-  List<Message> signal(PhysicalNode node, Choices random) {
-    List<Lane> signalling = lanes.stream().filter(lane -> signals(lane, node)).toList();
-    Lane lane = signalling.get(random.nextInt(signalling.size()));
-    if (lane.before.equals(node)) {
-      lane.acknowledged++;
-      List<Message> leaving = united(node, acknowledged(node));
-      leaving.addAll(waitingOf(node).upTo(acknowledged(node)));
-      return leaving;
+  private List<Lane> signalling(PhysicalNode node) {
+    return to(node).stream().filter(lane -> !lane.signals().isEmpty()).toList();
+  }
+
+  /** Describes a node's end, and the rows in flight to it. */
+  String state(PhysicalNode node) {
+    StringBuilder text = new StringBuilder(at(node).toString());
+    to(node).forEach(lane -> text.append(lane.batches()).append(lane.signals()));
+    return text.toString();
+  }
+
+  /** Takes the next batch of some upstream node, or at the start the first batches of all. */
+  StepBatch take(PhysicalNode node, Choices random, NetworkListener listener) {
+    List<Lane> lanes = offering(node);
+    if (hasStarted(node) && lanes.size() > 1) {
+      lanes = List.of(lanes.get(random.nextInt(lanes.size())));
     }
-    lane.released++;
-    return waitingOf(node).upTo(lane.released);
+    for (Lane lane : lanes) {
+      deliver(lane.from(), lane.batches(), at(node));
+      if (acknowledged) {
+        listener.applied(node, lane.from());
+      }
+    }
+    return at(node).take(false).orElseThrow();
+  }
+
+  /** Records a node's step, and returns the messages that leave at once. */
+  List<Message> stepped(PhysicalNode node, StepResult result, NetworkListener listener) {
+    if (acknowledged && !result.batches().isEmpty()) {
+      listener.handedOver(node, result.batches().size());
+    }
+    at(node).stepped(result.batches(), result.sends(), 0);
+    return takeLeaving();
+  }
+
+  /** Lets a node take an acknowledgement or a release, and returns the messages that then leave. */
+  List<Message> signal(PhysicalNode node, Choices random) {
+    List<Lane> lanes = signalling(node);
+    Lane lane = lanes.get(random.nextInt(lanes.size()));
+    deliver(lane.from(), lane.signals(), at(node));
+    var _ = at(node).take(false);
+    return takeLeaving();
+  }
+
+  /** Delivers one batch, one release, or one acknowledgement with its sealed messages. */
+  private void deliver(PhysicalNode from, Deque<Fact> rows, OrderedEnd end) {
+    String sender = from.name();
+    Fact row;
+    do {
+      row = rows.remove();
+      end.arrived(sender, row);
+    } while (!completing.contains(row.relation()));
+  }
+
+  private List<Message> takeLeaving() {
+    List<Message> messages = List.copyOf(leaving);
+    leaving.clear();
+    return messages;
   }
 }
