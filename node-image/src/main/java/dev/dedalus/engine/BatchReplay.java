@@ -12,33 +12,40 @@ import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepLimits;
 import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.evaluate.StepSettings;
-import dev.dedalus.gate.KeyedDownstream;
+import dev.dedalus.gate.MissingSteps;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DurableRowSink;
 import dev.dedalus.wal.DurableRowSource;
+import dev.dedalus.wal.PreparedFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * Applies the logged batches that a partition has lost to its durable rows
+ * Applies the logged batches or the prepared changes that a partition has lost to its durable rows
  * (docs/internals/gates.md#the-logged-gate). Only the rules on which those rows depend run, so a
  * replay sends nothing and forgets nothing. It has no limits, because it could not be skipped.
  */
 public final class BatchReplay {
   private static final StepSettings SETTINGS = StepSettings.STANDARD.withLimits(StepLimits.NONE);
 
-  private final Placement cone;
+  private final Placement placement;
   private final PhysicalNode node;
   private final List<LoggedRelation> relations;
   private final StoredGateRows stored;
   private final ChangeBuffer changes;
 
-  private BatchReplay(
+  /**
+   * Prepares a replay.
+   *
+   * @param changes receives the changes of the rows, to be written together with those of the gate
+   */
+  public BatchReplay(
       Placement placement, PhysicalNode node, WalSchema schema, ChangeBuffer changes) {
-    this.cone = GateDataflow.of(placement, placement.gateAt(node.part()).orElseThrow()).forReplay();
+    this.placement = placement;
     this.node = node;
     this.relations = schema.programRelations();
     this.stored = new StoredGateRows(schema, changes);
@@ -46,32 +53,28 @@ public final class BatchReplay {
   }
 
   /**
-   * Runs a replay, and returns the number of its batches.
+   * Runs the replay.
    *
    * @param rows the partition's durable rows
-   * @param gate the end that has found the batches to be missing
-   * @param changes receives the changes of the rows and of the gate, which must be written together
    */
-  public static long run(
-      Placement placement,
-      PhysicalNode node,
-      WalSchema schema,
-      DurableRowSource rows,
-      KeyedDownstream<?> gate,
-      ChangeBuffer changes)
+  public void apply(MissingSteps steps, DurableRowSource rows, PreparedFile prepared)
       throws IOException {
-    BatchReplay replay = new BatchReplay(placement, node, schema, changes);
-    Consumer<StepBatch> steps = replay.load(rows);
-    steps.accept(StepBatch.EMPTY);
-    return gate.replay(steps, replay.stored);
+    OptionalLong number = steps.prepared();
+    if (number.isPresent()) {
+      prepared.commit(number.getAsLong(), changes);
+    } else {
+      steps.replay(load(rows));
+    }
   }
 
   private Consumer<StepBatch> load(DurableRowSource rows) throws IOException {
+    Placement cone =
+        GateDataflow.of(placement, placement.gateAt(node.part()).orElseThrow()).forReplay();
     CompiledNode compiled;
     try {
       compiled = CompiledNode.of(cone, node, SETTINGS);
     } catch (NotCompiledException notCompiled) {
-      return loadInterpreted(rows);
+      return loadInterpreted(cone, rows);
     }
     DurableRowSink sink = stored.before(compiled.keep(relations, 0, changes));
     rows.handOut(sink);
@@ -79,7 +82,8 @@ public final class BatchReplay {
     return batch -> compiled.step(List.of(), batch);
   }
 
-  private Consumer<StepBatch> loadInterpreted(DurableRowSource rows) throws IOException {
+  private Consumer<StepBatch> loadInterpreted(Placement cone, DurableRowSource rows)
+      throws IOException {
     InterpretedDurableState durable = new InterpretedDurableState(relations, 0, changes);
     rows.handOut(stored.before(durable));
     StepFunction function = StepFunction.of(cone, node, SETTINGS);

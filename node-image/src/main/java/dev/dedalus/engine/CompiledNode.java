@@ -32,6 +32,8 @@ import dev.dedalus.engine.storage.RowLayout;
 import dev.dedalus.engine.storage.Table;
 import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
+import dev.dedalus.evaluate.PausedStep;
+import dev.dedalus.evaluate.StepAllowance;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepBatchBuilder;
 import dev.dedalus.evaluate.StepLimits;
@@ -55,6 +57,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +83,12 @@ public final class CompiledNode {
   private @Nullable NetworkBridge bridge;
   private @Nullable DurableState durable;
   private boolean started;
+
+  /** The limits of the current step, after a number of changes have come through a gate. */
+  private LongFunction<StepAllowance> allowance = _ -> StepAllowance.ANY;
+
+  private boolean isPaused;
+  private long gateRows;
 
   /**
    * The outcome of a step.
@@ -153,8 +162,7 @@ public final class CompiledNode {
             new CompiledTimers(DeclaredTimers.keyedMillis(placement, part)));
     this.preloader = new Preloader(planned, stores, code, worklist, schedule, wiring, limits);
     HeadSink full = given.containment().readsFull() ? stores.arrivals(Relation.FULL) : null;
-    this.tickLoop =
-        new TickLoop(schedule.stages(), worklist, stores, registers(), batchBuilder, full);
+    this.tickLoop = new TickLoop(schedule, worklist, stores, registers(), batchBuilder, full);
   }
 
   private @Nullable RegisterRelation[] registers() {
@@ -212,24 +220,20 @@ public final class CompiledNode {
   }
 
   /**
-   * Runs one step with a limit on its input.
+   * Runs one step with a limit on its input, or completes the quiet one that {@link #begin} began.
    *
    * @param most the maximum number of arrivals; further queued messages wait for later steps
    */
   public Result step(Collection<Fact> arrivals, StepBatch batch, int most) {
     boolean first = !started;
-    if (first) {
-      if (!arrivals.isEmpty()) {
-        throw new IllegalArgumentException("a node's first step takes no arrivals");
-      }
-      started = true;
-      loadInitialRows(batch);
-    } else {
-      takeArrivals(arrivals, batch, most);
+    if (!isPaused) {
+      takeInput(arrivals, batch.entries().size(), most);
     }
-    batchBuilder.clear();
     int before = unsent();
-    long ticks = tickLoop.run(new GateInput(batch, this::takeThroughGate));
+    long ticks =
+        isPaused ? tickLoop.end() : tickLoop.run(new GateInput(batch, this::takeThroughGate));
+    isPaused = false;
+    started = true;
     List<Message> sends = new ArrayList<>();
     flushOutgoing(sends);
     if (tickLoop.forget()) {
@@ -249,9 +253,34 @@ public final class CompiledNode {
         sends, unsent() - before, batchBuilder.batches(first), standing, ticks, budget.derived());
   }
 
+  /** Begins a step at a gate with links up. */
+  public PausedStep begin(Collection<Fact> arrivals, int most) {
+    takeInput(arrivals, 0, most);
+    isPaused = true;
+    tickLoop.startPaused();
+    return changes -> {
+      gateRows += changes.size();
+      budget.raise(allowance.apply(gateRows));
+      changes.forEach(change -> takeThroughGate(change.relation(), change.row(), change.sign()));
+      return tickLoop.runLevel();
+    };
+  }
+
+  private void takeInput(Collection<Fact> arrivals, int batchRows, int most) {
+    gateRows = batchRows;
+    if (started) {
+      takeArrivals(arrivals, most);
+    } else if (arrivals.isEmpty()) {
+      loadInitialRows();
+    } else {
+      throw new IllegalArgumentException("a node's first step takes no arrivals");
+    }
+    batchBuilder.clear();
+  }
+
   /** Frees memory between steps, as the end of the next step would. */
   public void reclaim() {
-    if (started) {
+    if (started && !isPaused) {
       sweepBlobs();
       memory.compact();
     }
@@ -264,10 +293,12 @@ public final class CompiledNode {
     codec.blobs().sweep();
   }
 
-  private void takeArrivals(Collection<Fact> arrivals, StepBatch batch, int most) {
+  private void takeArrivals(Collection<Fact> arrivals, int most) {
     int queued = Math.clamp((long) most - arrivals.size(), 0, waiting());
-    long count = ClockReading.countOthers(arrivals) + queued + batch.entries().size();
-    budget.startStep(limits.forStep(count, storedRows.get()));
+    long count = ClockReading.countOthers(arrivals) + queued;
+    long stored = storedRows.get();
+    allowance = rows -> limits.forStep(count + rows, stored);
+    budget.startStep(allowance.apply(gateRows));
     arrivals.forEach(this::arrive);
     if (bridge != null) {
       bridge.take(queued);
@@ -275,14 +306,15 @@ public final class CompiledNode {
   }
 
   /** Feeds the first tick with the initial rows and the recovered durable rows. */
-  private void loadInitialRows(StepBatch batch) {
+  private void loadInitialRows() {
     DurableState recovered = durable;
     Collection<Fact> others = given.start(recovered == null ? Set.of() : recovered.names());
     long recoveredRows = recovered == null ? 0 : recovered.size();
-    budget.startStep(
-        recoveredRows > 0
-            ? limits.forRecovery(recoveredRows)
-            : limits.forStep((long) others.size() + batch.entries().size(), 0));
+    int count = others.size();
+    allowance =
+        rows ->
+            recoveredRows > 0 ? limits.forRecovery(recoveredRows) : limits.forStep(count + rows, 0);
+    budget.startStep(allowance.apply(gateRows));
     preloader.runConstantRules();
     if (recovered != null) {
       recovered.finishLoading();

@@ -7,9 +7,11 @@ import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.NodeStores;
 import dev.dedalus.engine.operators.RegisterRelation;
 import dev.dedalus.engine.operators.RuleStage;
+import dev.dedalus.engine.operators.StageSchedule;
 import dev.dedalus.engine.operators.StageWorklist;
 import dev.dedalus.engine.operators.TransientRelation;
 import dev.dedalus.engine.storage.IntList;
+import dev.dedalus.evaluate.PausedStep;
 import dev.dedalus.evaluate.StepBatchBuilder;
 import dev.dedalus.evaluate.StepException;
 import java.util.ArrayList;
@@ -36,6 +38,12 @@ final class TickLoop {
   private final FixpointOperator[] recursions;
   private final CogroupOperator[] allCogroups;
   private final @Nullable HeadSink full;
+  private final List<Integer> levelStarts;
+  private long ticks;
+  private int level;
+
+  /** The stores that still change, once the step is about to run out of ticks. */
+  private List<Integer> changing = List.of();
 
   /**
    * Creates the loop of a node that has not run yet.
@@ -44,7 +52,7 @@ final class TickLoop {
    * @param full the sink of {@code self::full}, if rules read it
    */
   TickLoop(
-      List<Runnable> stages,
+      StageSchedule schedule,
       StageWorklist worklist,
       NodeStores stores,
       @Nullable RegisterRelation[] registers,
@@ -52,7 +60,8 @@ final class TickLoop {
       @Nullable HeadSink full) {
     this.full = full;
     this.batchBuilder = batchBuilder;
-    this.stages = stages.toArray(Runnable[]::new);
+    this.stages = schedule.stages().toArray(Runnable[]::new);
+    this.levelStarts = schedule.levelStarts();
     this.worklist = worklist;
     this.stores = stores;
     this.registers = registers;
@@ -69,30 +78,74 @@ final class TickLoop {
    * @throws StepException if the step exceeds a limit
    */
   long run(GateInput input) {
-    long ticks = 0;
-    long ticksMax = worklist.budget.ticksMax() + BOOKKEEPING_TICKS;
-    List<Integer> changing = List.of();
-    batchBuilder.start();
+    start();
     do {
       if (ticks <= input.last()) {
         input.take((int) ticks);
       }
-      if (++ticks > ticksMax) {
-        throw worklist.budget.tooManyTicks(changing);
-      }
-      if (full != null && worklist.budget.isFull()) {
-        full.derive();
-      }
+      beginTick();
       for (int next = worklist.take(0); next >= 0; next = worklist.take(next)) {
         run(stages[next]);
       }
-      confirmForgets();
-      worklist.endTick();
-      changing = endTick(ticks + 1 > ticksMax);
-      batchBuilder.nextTick();
+      finishTick();
     } while (!worklist.isQuiet() || ticks <= input.last());
+    return end();
+  }
+
+  private void start() {
+    ticks = 0;
+    changing = List.of();
+    batchBuilder.start();
+  }
+
+  /** Ends the ticks of a step, and returns their number. */
+  long end() {
     batchBuilder.end();
     return ticks;
+  }
+
+  private long ticksMax() {
+    return worklist.budget.ticksMax() + BOOKKEEPING_TICKS;
+  }
+
+  private void beginTick() {
+    if (++ticks > ticksMax()) {
+      throw worklist.budget.tooManyTicks(changing);
+    }
+    if (full != null && worklist.budget.isFull()) {
+      full.derive();
+    }
+  }
+
+  private void finishTick() {
+    confirmForgets();
+    worklist.endTick();
+    changing = endTick(ticks + 1 > ticksMax());
+    batchBuilder.nextTick();
+  }
+
+  /** Starts a step that runs by {@link #runLevel}, and that the caller must {@link #end}. */
+  void startPaused() {
+    start();
+    var _ = batchBuilder.takeRecent();
+  }
+
+  /** Runs the next level, and ends the tick after its last. */
+  PausedStep.Output runLevel() {
+    if (level == 0) {
+      beginTick();
+    }
+    int end = levelStarts.get(level + 1);
+    for (int next = worklist.take(levelStarts.get(level), end);
+        next >= 0;
+        next = worklist.take(next, end)) {
+      run(stages[next]);
+    }
+    level = (level + 1) % (levelStarts.size() - 1);
+    if (level == 0) {
+      finishTick();
+    }
+    return new PausedStep.Output(batchBuilder.takeRecent(), level == 0 && worklist.isQuiet());
   }
 
   /**
@@ -117,11 +170,11 @@ final class TickLoop {
 
   private List<Integer> endTick(boolean last) {
     IntList ending = worklist.takeEnding();
-    List<Integer> changing = last ? new ArrayList<>() : List.of();
+    List<Integer> changed = last ? new ArrayList<>() : List.of();
     for (int i = 0; i < ending.size; i++) {
       int store = ending.items[i];
       if (endTick(store) && last) {
-        changing.add(store);
+        changed.add(store);
       }
     }
     for (FixpointOperator fixpoint : recursions) {
@@ -129,10 +182,10 @@ final class TickLoop {
     }
     for (CogroupOperator cogroups : allCogroups) {
       if (cogroups.endTick() && last) {
-        changing.addAll(cogroups.plan().stores());
+        changed.addAll(cogroups.plan().stores());
       }
     }
-    return changing;
+    return changed;
   }
 
   private boolean endTick(int store) {

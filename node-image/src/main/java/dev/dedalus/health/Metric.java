@@ -180,8 +180,8 @@ public enum Metric implements Registrable {
   GATE_BATCHES_REPLAYED(
       NODE, COUNTER, "dedalus.gate.batches.replayed", "Logged batches replayed after a restart"),
   JOINT_STEPS(NODE, COUNTER, "dedalus.joint.steps", "Joint steps that a coordinator has committed"),
-  JOINT_SECONDS(
-      NODE, COUNTER, "dedalus.joint.seconds", "Time for which joint steps have waited for votes"),
+  JOINT_SECONDS(NODE, COUNTER, "dedalus.joint.seconds", "Time from joint steps to their commits"),
+  JOINT_SILENT(NODE, GAUGE, "dedalus.joint.silent", "1 while a silent peer stops the node's steps"),
   LOG_FORCES(
       NODE,
       COUNTER,

@@ -3,16 +3,20 @@ package dev.dedalus.node;
 import dev.dedalus.engine.CompiledNode;
 import dev.dedalus.engine.StoreInspector;
 import dev.dedalus.engine.io.Inbox;
+import dev.dedalus.engine.io.InboxEscapeTest;
 import dev.dedalus.engine.io.NetworkContext;
 import dev.dedalus.engine.operators.RowTimers;
+import dev.dedalus.evaluate.PausedStep;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepCounts;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.gate.EscapeTest;
 import dev.dedalus.health.StepHeartbeat;
 import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.RowSink;
+import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.wal.DurableRowSink;
@@ -22,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes compiled rules, reading messages from the network's buffers and writing to them
@@ -34,6 +39,8 @@ final class CompiledExecutor implements RuleExecutor {
   private final RowTimers timers;
   private final int[] requests;
   private final boolean readsClock;
+  private final WireRelations relations;
+  private @Nullable InboxEscapeTest tested;
   private long requestsTaken;
   private long unread;
 
@@ -48,6 +55,7 @@ final class CompiledExecutor implements RuleExecutor {
     this.rows = steps.connect(wire);
     this.timers = steps.time();
     this.requests = requests.clone();
+    this.relations = wire.relations();
     if (wire.placement().readsSignal(wire.placement().part(wire.self().part()), Relation.WORKING)) {
       steps
           .budget()
@@ -70,6 +78,19 @@ final class CompiledExecutor implements RuleExecutor {
             new LinkedHashMap<>(),
             List.of(),
             steps.budget().abandoned()));
+  }
+
+  @Override
+  public PausedStep begin(List<Fact> arrivals, int most) {
+    return steps.begin(arrivals, most);
+  }
+
+  @Override
+  public boolean hasEscaping(EscapeTest test, int most) {
+    if (tested == null) {
+      tested = new InboxEscapeTest(test, relations, rows);
+    }
+    return tested.hasEscaping(most);
   }
 
   private void count() {

@@ -4,9 +4,11 @@ import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.engine.io.InterpretedDurableState;
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.NodeState;
+import dev.dedalus.evaluate.PausedStep;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepResult;
+import dev.dedalus.evaluate.TickListener;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.semantics.GeneratedNames;
@@ -22,6 +24,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Executes rules with the reference interpreter. */
 final class InterpretedExecutor implements RuleExecutor {
@@ -29,6 +32,7 @@ final class InterpretedExecutor implements RuleExecutor {
   private final InterpretedDurableState kept;
   private final KeyedTimers timers;
   private NodeState state;
+  private StepFunction.@Nullable OpenStep open;
 
   /** Creates an executor without durable state. */
   InterpretedExecutor(StepFunction function, KeyedTimers timers) {
@@ -49,11 +53,20 @@ final class InterpretedExecutor implements RuleExecutor {
 
   @Override
   public Stepped step(List<Fact> arrivals, StepBatch batch, int most) {
-    StepResult result = function.step(state, arrivals, batch, fact -> true);
+    StepResult result =
+        open == null ? function.step(state, arrivals, batch, _ -> true) : open.complete(_ -> true);
+    open = null;
     state = result.state();
     kept.stepped(result.carried());
     timers.changed(result.standing());
     return new Stepped(result.sends(), 0, result.batches(), result.counts());
+  }
+
+  @Override
+  public PausedStep begin(List<Fact> arrivals, int most) {
+    open = function.begin(state, arrivals, TickListener.NONE);
+    state = open.current();
+    return open;
   }
 
   @Override

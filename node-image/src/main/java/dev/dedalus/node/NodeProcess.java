@@ -392,6 +392,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
       return;
     }
     draining.ifPresent(DrainingNode::afterPass);
+    progress.checkGroup(stepLoop().silentPeer());
     quota.measureIfDue(stepLoop());
     stepLoop().checkLogs(progress);
     recovery.update();

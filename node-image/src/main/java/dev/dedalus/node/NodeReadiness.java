@@ -1,8 +1,10 @@
 package dev.dedalus.node;
 
 import dev.dedalus.engine.operators.RowTimers;
+import dev.dedalus.evaluate.PausedStep;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.gate.EscapeTest;
 import dev.dedalus.health.Metric;
 import dev.dedalus.placement.CarryingParts;
 import dev.dedalus.placement.PhysicalNode;
@@ -194,6 +196,16 @@ final class NodeReadiness {
         unstepped = first & ~bit;
       }
       return result;
+    }
+
+    @Override
+    public PausedStep begin(List<Fact> arrivals, int most) {
+      return executor.begin(arrivals, most);
+    }
+
+    @Override
+    public boolean hasEscaping(EscapeTest test, int most) {
+      return executor.hasEscaping(test, most);
     }
 
     private boolean isLost() {

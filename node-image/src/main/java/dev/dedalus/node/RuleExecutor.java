@@ -2,9 +2,11 @@ package dev.dedalus.node;
 
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.Message;
+import dev.dedalus.evaluate.PausedStep;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepCounts;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.gate.EscapeTest;
 import dev.dedalus.node.gate.UnsentMessages;
 import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.transport.RowSink;
@@ -29,13 +31,23 @@ interface RuleExecutor extends UnsentMessages {
   record Stepped(List<Message> sends, int unsent, List<StepBatch> batches, StepCounts counts) {}
 
   /**
-   * Runs one step. The first step has no arrivals.
+   * Runs one step, or completes the one that {@link #begin} began. The first step has no arrivals.
    *
    * @param batch the input from a gate
    * @param most the maximum number of arrivals, including those queued in the executor
    * @throws dev.dedalus.evaluate.StepException if the step exceeds a limit
    */
   Stepped step(List<Fact> arrivals, StepBatch batch, int most);
+
+  /** Begins a step that pauses between levels, at a gate with links up. */
+  default PausedStep begin(List<Fact> arrivals, int most) {
+    throw new UnsupportedOperationException("this executor cannot pause a step");
+  }
+
+  /** Returns whether one of the oldest messages that are queued in the executor fails a test. */
+  default boolean hasEscaping(EscapeTest test, int most) {
+    return false;
+  }
 
   /**
    * Returns a sink that queues encoded messages directly in the executor. If empty, the caller

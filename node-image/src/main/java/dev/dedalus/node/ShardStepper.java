@@ -2,11 +2,14 @@ package dev.dedalus.node;
 
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.ClockReading;
+import dev.dedalus.evaluate.PausedStep;
 import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.gate.EscapeTest;
 import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.node.flow.ValueBytes;
 import dev.dedalus.node.gate.Barriers;
 import dev.dedalus.node.gate.GateEnd;
+import dev.dedalus.node.gate.Stepper;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.progress.ShardState;
 import dev.dedalus.semantics.Relation;
@@ -14,19 +17,21 @@ import dev.dedalus.timer.Clock;
 import dev.dedalus.timer.Timers;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 
 /**
  * Runs the steps of one shard during one incarnation. It owns the shard's rule executor, its timers
  * and its queue of arrivals. An unsharded node has one stepper. Used by one thread.
  */
-final class ShardStepper implements ShardState {
+final class ShardStepper implements ShardState, Stepper {
   private final RuleExecutor executor;
   private final Clock clock;
   private final Timers timers;
@@ -54,6 +59,15 @@ final class ShardStepper implements ShardState {
   private boolean hasDeadline;
   private long resumeNanos;
   private boolean paused;
+
+  /** The arrivals of the current step, its time so far, and the time that it should not exceed. */
+  private int stepArrivals;
+
+  private long stepNanos;
+  private long targetNanos;
+
+  /** The time at which the last step, or the last level of a paused one, has ended. */
+  private long endNanos;
 
   /**
    * Creates a stepper that has not run a step.
@@ -200,7 +214,7 @@ final class ShardStepper implements ShardState {
 
   /** Returns whether another pass has work to do for this shard, apart from timers. */
   boolean hasMore(long now) {
-    return (!refusesArrivals() && hasCoveredArrivals() && !isPaused(now))
+    return (!refusesArrivals() && (hasCoveredArrivals() || gate.wantsStep()) && !isPaused(now))
         || gate.hasMore(hasInput(now))
         || (hasUnstartedTimers && !gate.isUncommitted());
   }
@@ -223,34 +237,37 @@ final class ShardStepper implements ShardState {
    * first. Downstream of a gate, each batch has a step of its own, and the first batch triggers the
    * first step.
    *
-   * @param targetNanos the duration that later steps should not exceed
+   * @param target the duration that later steps should not exceed
    * @return the time at which the last step ended, or {@code now} if there was none
    */
-  long run(long now, long targetNanos) {
+  long run(long now, long target) {
     paused = isPaused(now);
-    long end = now;
+    endNanos = now;
+    targetNanos = target;
+    long requestsBefore = counters.requestsTaken.get();
     Optional<StepBatch> batch = gate.take(hasInput(now));
     while (batch.isPresent()) {
-      end = step(List.of(), batch.get(), 0, targetNanos);
-      batch = gate.takeMore(end - now < targetNanos);
+      step(List.of(), batch.get(), 0);
+      batch = gate.takeMore(endNanos - now < target);
     }
+    gate.continueJointStep(this, hasInput(endNanos));
     if (hasUnstartedTimers) {
-      startTimers(end);
+      startTimers(endNanos);
     }
-    if (!refusesArrivals() && (!started || hasInput(end))) {
-      long requestsBefore = counters.requestsTaken.get();
-      List<Fact> arrivals = started ? take(end) : List.of();
-      end = step(arrivals, StepBatch.EMPTY, limitWith(arrivals), targetNanos);
-      shardCounters.requestsTaken.add(counters.requestsTaken.get() - requestsBefore);
-      shardCounters.arrivalsWaiting.set(waiting());
-    } else if (paused) {
+    boolean steps = !refusesArrivals() && (!started || hasInput(endNanos) || gate.wantsStep());
+    if (steps && !gate.tryTakeOver(this)) {
+      List<Fact> arrivals = started ? take(endNanos) : List.of();
+      step(arrivals, StepBatch.EMPTY, limitWith(arrivals));
+    }
+    if (steps || paused) {
       shardCounters.arrivalsWaiting.set(waiting());
     }
+    shardCounters.requestsTaken.add(counters.requestsTaken.get() - requestsBefore);
     if (!isClosed) {
-      barriers.request(waiting.size(), executor.waiting(), isDue(end), end);
+      barriers.request(waiting.size(), executor.waiting(), isDue(endNanos), endNanos);
     }
     gate.endPass();
-    return end;
+    return endNanos;
   }
 
   @SuppressWarnings("MixedMutabilityReturnType") // a wrapper would slow down every step
@@ -290,26 +307,78 @@ final class ShardStepper implements ShardState {
     return Math.max(size.most(), taken.size() + 1);
   }
 
-  private long step(List<Fact> arrivals, StepBatch batch, int limit, long targetNanos) {
-    long before = clock.nanos();
-    int taken =
+  @Override
+  public boolean hasEscapingArrival(EscapeTest test) {
+    IntFunction<Value> noColumns = Row.EMPTY::get;
+    return keyedTimers.due(barriers.dueBy(endNanos)).stream()
+            .anyMatch(timer -> test.escapes(timer, noColumns))
+        || waiting.stream()
+            .limit(Math.min(size.most() + 1, barriers.facts(waiting.size())))
+            .anyMatch(fact -> test.escapes(fact.relation(), fact.row()::get))
+        || executor.hasEscaping(test, Math.min(size.most() + 1, barriers.rows(executor.waiting())));
+  }
+
+  /** What the executor takes in a step, with the clock. */
+  private record Input(List<Fact> facts, int most) {}
+
+  private Input input(List<Fact> arrivals, int limit) {
+    stepArrivals =
         limit == 0 ? 0 : arrivals.size() + barriers.rows(executor.waitingWithin(StepSize.BYTES));
-    int most = Math.min(limit, taken);
+    int most = Math.min(limit, stepArrivals);
     barriers.took(0, most - arrivals.size());
-    isStepping = true;
     Optional<ClockReading> reading =
         executor.readsClock() || gate.forwardsClock()
-            ? gate.readClock(clock, started && taken > 0)
+            ? gate.readClock(clock, started && stepArrivals > 0)
             : Optional.empty();
-    Stepped stepped =
-        reading.isPresent() && executor.readsClock()
-            ? executor.step(reading.get().addedTo(arrivals), batch, most + 1)
-            : executor.step(arrivals, batch, most);
+    return reading.isPresent() && executor.readsClock()
+        ? new Input(reading.get().addedTo(arrivals), most + 1)
+        : new Input(arrivals, most);
+  }
+
+  private void step(List<Fact> arrivals, StepBatch batch, int limit) {
+    long before = resume();
+    Input input = input(arrivals, limit);
+    finish(executor.step(input.facts(), batch, input.most()), before);
+  }
+
+  @Override
+  public PausedStep begin(boolean takesArrivals) {
+    long before = resume();
+    boolean takes = takesArrivals && started && !isClosed;
+    List<Fact> arrivals = takes ? take(endNanos) : List.of();
+    Input input = input(arrivals, takes ? limitWith(arrivals) : 0);
+    PausedStep step = executor.begin(input.facts(), input.most());
+    suspend(before);
+    return changes -> {
+      long resumed = resume();
+      PausedStep.Output output = step.advance(changes);
+      suspend(resumed);
+      return output;
+    };
+  }
+
+  @Override
+  public void complete() {
+    long before = resume();
+    finish(executor.step(List.of(), StepBatch.EMPTY, 0), before);
+  }
+
+  private long resume() {
+    isStepping = true;
+    return clock.nanos();
+  }
+
+  private void suspend(long resumedNanos) {
     isStepping = false;
+    endNanos = clock.nanos();
+    stepNanos += endNanos - resumedNanos;
+  }
+
+  private void finish(Stepped stepped, long resumedNanos) {
+    suspend(resumedNanos);
     started = true;
-    long after = clock.nanos();
-    size.took(taken, after - before, targetNanos, stepped.counts().rows());
-    counters.stepNanos.add(after - before);
+    size.took(stepArrivals, stepNanos, targetNanos, stepped.counts().rows());
+    counters.stepNanos.add(stepNanos);
     counters.steps.increment();
     if (!stepped.counts().abandoned().isEmpty()) {
       abandonment = Optional.of(stepped.counts().abandoned().getLast().withoutData());
@@ -317,11 +386,11 @@ final class ShardStepper implements ShardState {
     stepped.counts().abandoned().forEach(counters.abandoned::report);
     counters.ticks.add(stepped.counts().ticks());
     counters.rowsDerived.add(stepped.counts().rows());
-    shardCounters.stepNanos.add(after - before);
+    shardCounters.stepNanos.add(stepNanos);
     shardCounters.steps.increment();
+    stepNanos = 0;
     gate.stepped(stepped.batches(), stepped.sends(), stepped.unsent());
-    startTimers(after);
-    return after;
+    startTimers(endNanos);
   }
 
   private void startTimers(long now) {

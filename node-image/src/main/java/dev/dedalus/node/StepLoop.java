@@ -7,8 +7,8 @@ import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.node.gate.GateContext;
 import dev.dedalus.node.gate.GateDrain;
 import dev.dedalus.node.gate.GateEnd;
+import dev.dedalus.node.gate.KeyedDownstreamEnd;
 import dev.dedalus.node.gate.PassEnd;
-import dev.dedalus.node.gate.ReplayingEnd;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.process.MemoryBudget;
@@ -149,7 +149,6 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
               placement,
               settings.node(),
               sender.inShard(shard),
-              sender::toPeer,
               gateRows,
               barrier.changes(),
               barrier.prepared(),
@@ -200,7 +199,9 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
 
   /** Returns the replay that must precede the first step, if it can run now. */
   Optional<PendingReplay> pendingReplay() {
-    return shards[0].gate() instanceof ReplayingEnd end && end.mustReplay() && !barrier.isWriting()
+    return shards[0].gate() instanceof KeyedDownstreamEnd end
+            && end.mustReplay()
+            && !barrier.isWriting()
         ? Optional.of(new PendingReplay(end, shards[0].waitingFacts()))
         : Optional.empty();
   }
@@ -209,7 +210,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
    * What remains of a loop whose node must replay logged batches. Dropping the loop keeps the heap
    * from holding the node's rows twice.
    */
-  record PendingReplay(ReplayingEnd gate, List<Fact> arrivals) {
+  record PendingReplay(KeyedDownstreamEnd gate, List<Fact> arrivals) {
     /** Continues in a loop that has loaded the durable result of the replay. */
     void continueIn(StepLoop successor) {
       gate.continueAt(successor.shards[0].gate());
@@ -334,6 +335,11 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
       case PassEnd.Hold _ -> sender.flush();
       case PassEnd.Prepare(long number) -> barrier.prepare(sender, number);
     }
+  }
+
+  /** Returns the process of the group whose silence keeps this node from stepping. */
+  Optional<String> silentPeer() {
+    return shards[0].gate().silentPeer();
   }
 
   /** Returns whether the rows in memory have the changes of a joint step that may never commit. */

@@ -34,6 +34,7 @@ public final class ProgressMonitor {
   private final Log log;
   private volatile Optional<ProgressStatus> stuck = Optional.empty();
   private volatile Optional<ProgressStatus> blocked = Optional.empty();
+  private Optional<String> silentPeer = Optional.empty();
   private long stepsBefore = -1;
   private int checks;
   private boolean hasCheckedLogs;
@@ -103,6 +104,16 @@ public final class ProgressMonitor {
     checks = steps == stepsBefore && rule.isPresent() ? checks + 1 : 0;
     stepsBefore = steps;
     stuck = logged(stuck, rule.filter(_ -> checks >= STUCK_CHECKS).map(ProgressMonitor::stuckIn));
+  }
+
+  /** Logs when a silent process of the joint gate stops this node, and when the node continues. */
+  public void checkGroup(Optional<String> silent) {
+    if (silent.isPresent() && silentPeer.isEmpty()) {
+      log.warn("takes no steps, because " + silent.get() + " has not answered for over a second");
+    } else if (silent.isEmpty() && silentPeer.isPresent()) {
+      log.info("continues, because " + silentPeer.get() + " answers again");
+    }
+    silentPeer = silent;
   }
 
   private static ProgressStatus stuckIn(String rule) {

@@ -76,6 +76,15 @@ public final class KeyedTimers implements RowTimers {
   }
 
   @Override
+  public List<String> due(long dueBy) {
+    return queue.stream()
+        .takeWhile(due -> due.nanos - dueBy <= 0)
+        .map(due -> due.row.timer)
+        .distinct()
+        .toList();
+  }
+
+  @Override
   public OptionalLong nanosLeft(long now) {
     return queue.isEmpty()
         ? OptionalLong.empty()

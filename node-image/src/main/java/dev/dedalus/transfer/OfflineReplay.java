@@ -3,13 +3,13 @@ package dev.dedalus.transfer;
 import dev.dedalus.admin.plan.SecretFiles;
 import dev.dedalus.engine.BatchReplay;
 import dev.dedalus.engine.io.StoredGateRows;
-import dev.dedalus.gate.JointCoordinator;
-import dev.dedalus.gate.JointPartition;
 import dev.dedalus.gate.KeyedDownstream;
 import dev.dedalus.gate.KeyedUpstream;
+import dev.dedalus.gate.MissingSteps;
 import dev.dedalus.gate.OutboxMismatchException;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.ExternalInputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.value.Row;
@@ -53,10 +53,6 @@ final class OfflineReplay {
     try (StoppedWal wal = StoppedWal.open(plan, folder, upstream)) {
       ChangeBuffer changes = new ChangeBuffer();
       StoredGateRows stored = read(wal, changes);
-      if (gate.isJoint()) {
-        commitPrepared(partitions, stored);
-        return;
-      }
       KeyedUpstream end =
           new KeyedUpstream(
               plan.placement(),
@@ -64,7 +60,8 @@ final class OfflineReplay {
               stored.rows(),
               stored,
               (partition, row) -> streams.get(partition).add(row),
-              Long.MAX_VALUE);
+              Long.MAX_VALUE,
+              () -> 0);
       end.resend();
       for (PhysicalNode partition : partitions) {
         int index = partition.partition();
@@ -84,14 +81,20 @@ final class OfflineReplay {
       StoredGateRows stored = read(wal, changes);
       KeyedDownstream<Void> end =
           new KeyedDownstream<>(
-              plan.placement(), gate, node.partition(), stored.rows(), stored, feedback);
+              plan.placement(),
+              gate,
+              node.partition(),
+              stored.rows(),
+              stored,
+              wal.log().prepared()::has,
+              feedback);
       outbox.forEach(end::received);
-      if (end.mustReplay()) {
-        Plan loaded = SecretFiles.load(plan, System.getenv());
-        wal.log().requireInputs(ExternalInputs.of(loaded.program()));
-        var _ =
-            BatchReplay.run(
-                loaded.placement(), node, wal.schema(), wal.log()::replay, end, changes);
+      MissingSteps missing = end.missing().orElse(null);
+      if (missing != null) {
+        Placement placement = missing.prepared().isPresent() ? plan.placement() : withInputs(wal);
+        new BatchReplay(placement, node, wal.schema(), changes)
+            .apply(missing, wal.log()::replay, wal.log().prepared());
+        var _ = end.replayed(stored);
         wal.log().write(changes, wal.log().lifeMillis());
       }
       end.acknowledge();
@@ -100,41 +103,11 @@ final class OfflineReplay {
     }
   }
 
-  private void commitPrepared(List<PhysicalNode> partitions, StoredGateRows ofCoordinator)
-      throws IOException {
-    List<Row> lastCommits = new ArrayList<>();
-    new JointCoordinator(
-            plan.placement(),
-            gate,
-            ofCoordinator.rows(),
-            ofCoordinator,
-            (_, row) -> lastCommits.add(row),
-            () -> 0)
-        .recover();
-    for (PhysicalNode node : partitions) {
-      try (StoppedWal wal = StoppedWal.open(plan, folder, node)) {
-        ChangeBuffer changes = new ChangeBuffer();
-        wal.log().allowOverflow(changes);
-        StoredGateRows stored = read(wal, changes);
-        JointPartition<Void> end =
-            new JointPartition<>(
-                plan.placement(),
-                gate,
-                node.partition(),
-                stored.rows(),
-                stored,
-                _ -> true,
-                _ -> {});
-        end.received(lastCommits.get(node.partition()));
-        if (end.mustReplay()) {
-          wal.log().prepared().commit(end.nextNumber(), changes);
-          end.replay(stored);
-          wal.log().write(changes, wal.log().lifeMillis());
-        }
-      } catch (OutboxMismatchException lost) {
-        throw mismatch(node, lost);
-      }
-    }
+  /** Rules that run must have the external inputs with which the WAL was written. */
+  private Placement withInputs(StoppedWal wal) throws IOException {
+    Plan loaded = SecretFiles.load(plan, System.getenv());
+    wal.log().requireInputs(ExternalInputs.of(loaded.program()));
+    return loaded.placement();
   }
 
   private static IOException mismatch(PhysicalNode node, OutboxMismatchException lost) {

@@ -3,6 +3,7 @@ package dev.dedalus.wal;
 import dev.dedalus.frame.MalformedFrameException;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 
 /**
  * The changes of a partition's latest joint step, beside its WAL
@@ -23,9 +24,17 @@ public final class PreparedFile {
     return BlockWriter.first(new byte[0]).writeLongLE(number);
   }
 
-  /** Returns whether the file is intact, and has the changes with this number. */
-  public boolean has(long number) throws IOException {
-    return read(number, (_, _, _) -> {});
+  /**
+   * Returns whether the file is intact, and has the changes with this number.
+   *
+   * @throws UncheckedIOException if the disk cannot be read
+   */
+  public boolean has(long number) {
+    try {
+      return read(number, (_, _, _) -> {});
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 
   /**

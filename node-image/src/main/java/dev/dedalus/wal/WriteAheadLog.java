@@ -285,6 +285,7 @@ public final class WriteAheadLog implements Closeable {
     appendWhenThereIsSpace(file, PreparedFile.end(number), Kind.END);
     file.finish();
     file.renameTo(WalFileNames.PREPARED);
+    counters.forces.increment();
     stalled = false;
     changes.clear();
   }

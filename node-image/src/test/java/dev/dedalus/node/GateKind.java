@@ -4,6 +4,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The gates between durable parts, each on a program that {@link GateHistory} can judge. */
 @SuppressWarnings("ImmutableEnumChecker") // The programs are immutable, and the map is a cache.
@@ -39,7 +41,17 @@ enum GateKind {
       "joint-decoupling",
       13,
       "co-hash-partitioning",
-      "stored@c(id) :~ put(c, id, _), self::clock(_, t), t < 0.");
+      "stored@c(id) :~ put(c, id, _), self::clock(_, t), t < 0."),
+  /** Events are pushed and logged, but some of them and of the partitions' arrivals escape. */
+  JOINT_WITH_LINKS(
+      "numbering",
+      "joint-decoupling",
+      13,
+      "co-hash-partitioning",
+      "table sampled(n: int) keep max(n);",
+      "sampled(n) :+ event(k, n, _), k == 0.",
+      "sampled(id) :+ put(_, id, k), k < 2.",
+      "sampled(n) :+ late(_, n), era(e), e % 4 == 0.");
 
   static final String UPSTREAM = "sequencer";
 
@@ -59,7 +71,21 @@ enum GateKind {
     var checked = Checker.check(Parser.parse(name, text).program().orElseThrow(), Map.of());
     this.program = checked.program().orElseThrow(() -> new AssertionError(checked));
     List<String> rules = IntStream.rangeClosed(1, moved).mapToObj(rule -> "r" + rule).toList();
-    this.decoupling = Step.moving(rewrite, "store", rules, UPSTREAM);
+    List<String> gathered =
+        program.component("store").rules().stream()
+            .filter(rule -> !rule.implied() && rule.rule().head().relation().equals("sampled"))
+            .map(CheckedRule::id)
+            .toList();
+    this.decoupling =
+        Step.moving(
+                rewrite,
+                "store",
+                Stream.concat(rules.stream(), gathered.stream()).toList(),
+                UPSTREAM)
+            .withLinks(
+                gathered.isEmpty()
+                    ? Step.Links.NONE
+                    : new Step.Links(gathered, List.of("event", "told"), List.of()));
     this.partitioning = partitioning;
   }
 

@@ -26,6 +26,7 @@ final class GateLink {
   private final List<WireMessage> postponed = new ArrayList<>();
   private long lastLogged;
   private long extraBatches;
+  private long commits;
   private boolean hasSpareMarker;
 
   /**
@@ -66,8 +67,12 @@ final class GateLink {
     if (kind == MessageKind.VOTE) {
       down.add(with(marker(), 0, code(MessageKind.COMMIT)));
     } else if (kind == MessageKind.COMMIT) {
-      Row taken = Row.of(code(MessageKind.TAKEN), Value.of(0));
-      up.add(new WireMessage(gate.orElseThrow().feedback(), Optional.empty(), taken, 0));
+      up.add(
+          new WireMessage(
+              gate.orElseThrow().feedback(),
+              Optional.empty(),
+              with(with(marker(), 0, code(MessageKind.TAKEN)), 1, Value.of(++commits)).row(),
+              0));
     }
     return kind == MessageKind.COMMIT || kind == MessageKind.TAKEN;
   }

@@ -133,6 +133,11 @@ final class GateMutation {
     }
 
     @Override
+    public List<String> due(long dueBy) {
+      return real.due(dueBy);
+    }
+
+    @Override
     public OptionalLong nanosLeft(long now) {
       OptionalLong left = real.nanosLeft(now);
       if (!firedEarly.isEmpty()) {

@@ -52,7 +52,7 @@ final class GateProcess implements MemoryTransport, DurabilityBarrier, PausableN
   boolean isDown;
   boolean isFenced;
 
-  private final GateSimulation simulation;
+  private final GateWorld simulation;
   private final Placement placement;
   private final WireRelations relations;
   private final WalSchema schema;
@@ -74,18 +74,19 @@ final class GateProcess implements MemoryTransport, DurabilityBarrier, PausableN
 
   /** Creates a node whose WAL has its share of some rows, or else its {@code init} rows. */
   GateProcess(
-      GateSimulation simulation,
+      GateWorld simulation,
       Placement placement,
       PhysicalNode node,
       Optional<Set<Fact>> rows,
-      long seed)
+      long seed,
+      boolean isCompiled)
       throws IOException {
     this.simulation = simulation;
     this.placement = placement;
     this.node = node;
     this.relations = new WireRelations(placement);
     this.schema = WalSchema.of(placement, node, "");
-    this.isCompiled = seed % 8 == 0;
+    this.isCompiled = isCompiled;
     this.disk = new SimulatedDisk(512, seed);
     this.mutation = new GateMutation(simulation.mutant, node.part().equals(GateKind.UPSTREAM));
     this.log = open();

@@ -35,7 +35,7 @@ import java.util.concurrent.TimeUnit;
  * and migrations. Every process, disk and direction of a connection has its own speed, which
  * changes from time to time.
  */
-final class GateSimulation {
+final class GateSimulation extends GateWorld {
   private static final int BUSY_MILLIS = 500;
   private static final int MILLIS_MAX = 10_000;
   private static final int QUIET_MILLIS = 60;
@@ -44,9 +44,6 @@ final class GateSimulation {
   private static final int KEYS = 6;
   private static final ClientValue CLIENT = new ClientValue(0, 1);
 
-  final Mutant mutant;
-  int replays;
-  int overlaps;
   int migrations;
   int backups;
 
@@ -54,6 +51,10 @@ final class GateSimulation {
   private final long seed;
   private final SplittableRandom random;
   private final double crashRate;
+
+  /** A joint step takes more actions than a batch, and leaves less time for overlapping passes. */
+  private final int pace;
+
   private final GateHistory history = new GateHistory();
   private final Map<String, Double> speeds = new HashMap<>();
   private final List<GateProcess> processes = new ArrayList<>();
@@ -77,14 +78,16 @@ final class GateSimulation {
   private record Action(String name, GateProcess process, Event event) {}
 
   GateSimulation(GateKind kind, Mutant mutant, long seed) {
+    super(mutant);
     this.kind = kind;
-    this.mutant = mutant;
     this.seed = seed;
     this.random = new SplittableRandom(seed);
     this.crashRate = List.of(0.0, 0.01, 0.03).get(random.nextInt(3));
     this.placement = kind.placement(1 + random.nextInt(3));
+    this.pace = placement.gates().getFirst().isJoint() ? 4 : 1;
   }
 
+  @Override
   long nanos() {
     return TimeUnit.MILLISECONDS.toNanos(millis);
   }
@@ -94,12 +97,12 @@ final class GateSimulation {
    */
   void run() throws IOException, MalformedFrameException {
     deploy(Optional.empty());
-    for (; millis < BUSY_MILLIS; millis++) {
+    for (; millis < BUSY_MILLIS / pace; millis++) {
       if (random.nextInt(40) == 0) {
         speeds.clear();
       }
       disturb();
-      for (int i = 0; i < ACTIONS_PER_MILLI; i++) {
+      for (int i = 0; i < ACTIONS_PER_MILLI * pace; i++) {
         var _ = act(true);
       }
     }
@@ -135,7 +138,7 @@ final class GateSimulation {
   private void deploy(Optional<Set<Fact>> rows) throws IOException {
     processes.clear();
     for (PhysicalNode node : placement.nodes()) {
-      processes.add(new GateProcess(this, placement, node, rows, seed));
+      processes.add(new GateProcess(this, placement, node, rows, seed, seed % 8 == 0));
     }
     restart();
   }
@@ -170,11 +173,11 @@ final class GateSimulation {
       } else {
         any.disk.failAt(1 + random.nextInt(3));
       }
-    } else if (random.nextInt(80) == 0 && cut.isEmpty()) {
+    } else if (random.nextInt(80) < pace && cut.isEmpty()) {
       beginCut(random.nextInt(4) == 0);
     } else if (history.open(incarnation).size() < OPEN_MAX && random.nextBoolean()) {
       submit(kind.requests().get(random.nextInt(kind.requests().size())));
-    } else if (any.hasWrite() && !any.isDown && random.nextInt(100) == 0) {
+    } else if (any.hasWrite() && !any.isDown && random.nextInt(100) < pace * pace) {
       burst(any);
     }
   }
@@ -210,6 +213,7 @@ final class GateSimulation {
   }
 
   /** Takes a message that has left a process. */
+  @Override
   void send(GateProcess from, String to, WireMessage message) {
     if (message.client().isEmpty()) {
       boolean isDown = from.node.part().equals(GateKind.UPSTREAM);
@@ -233,7 +237,7 @@ final class GateSimulation {
             new Cut(
                 millis,
                 migrates,
-                !skipsDrain || millis >= BUSY_MILLIS,
+                !skipsDrain || millis >= BUSY_MILLIS / pace,
                 new ArrayList<>(processes)));
   }
 

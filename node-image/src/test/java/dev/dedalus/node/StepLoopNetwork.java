@@ -140,7 +140,6 @@ final class StepLoopNetwork {
             placement,
             node,
             sender,
-            (_, _, _) -> {},
             StoredGateRows.unlogged(),
             Optional.empty(),
             Optional.empty(),

@@ -9,17 +9,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.value.Row;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatsTest {
   private final List<List<Row>> streams = List.of(new ArrayList<>(), new ArrayList<>());
   private final Heartbeats.Sender coordinator =
       new Heartbeats.Sender(2, (partition, row) -> streams.get(partition).add(row), 0);
-  private final List<Heartbeats.Receiver> partitions = List.of(receiver(), receiver());
+  private final List<Heartbeats.Receiver> partitions = List.of(receiver(0), receiver(1));
   private long now;
 
-  private Heartbeats.Receiver receiver() {
-    return new Heartbeats.Receiver(row -> assertTrue(coordinator.tryReceive(row)), 0);
+  private Heartbeats.Receiver receiver(int partition) {
+    return new Heartbeats.Receiver(row -> assertTrue(coordinator.tryReceive(partition, row)), 0);
   }
 
   private void run(long nanos, int runningPartitions) {
@@ -38,15 +39,16 @@ class HeartbeatsTest {
   @Test
   void oneSilentPartitionStopsTheWholeGroupUntilItAnswers() {
     run(10 * SILENCE_NANOS, 2);
-    assertFalse(coordinator.isSilent(now) || partitions.getFirst().isSilent(now));
+    assertFalse(coordinator.silent(now).isPresent() || partitions.getFirst().isSilent(now));
 
     run(SILENCE_NANOS / 2, 1);
-    assertFalse(coordinator.isSilent(now) || partitions.getFirst().isSilent(now));
+    assertFalse(coordinator.silent(now).isPresent() || partitions.getFirst().isSilent(now));
     run(SILENCE_NANOS / 2 + 2 * PERIOD_NANOS, 1);
-    assertTrue(coordinator.isSilent(now) && partitions.getFirst().isSilent(now));
+    assertEquals(OptionalInt.of(1), coordinator.silent(now));
+    assertTrue(partitions.getFirst().isSilent(now));
     assertEquals(1, streams.getLast().size());
 
     run(PERIOD_NANOS, 2);
-    assertFalse(coordinator.isSilent(now) || partitions.getFirst().isSilent(now));
+    assertFalse(coordinator.silent(now).isPresent() || partitions.getFirst().isSilent(now));
   }
 }

@@ -20,6 +20,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -54,25 +55,26 @@ class JointGateTest {
   private final Set<Fact> ofCoordinator = new HashSet<>();
   private final Set<Fact> ofPartition = new HashSet<>();
   private long elapsedMillis;
-  private JointCoordinator coordinator = coordinator();
-  private JointPartition<String> partition = partition(true);
+  private KeyedUpstream coordinator = coordinator();
+  private KeyedDownstream<String> partition = partition(true);
 
   private static Journal journal(Set<Fact> rows) {
     return (fact, isInsertion) -> assertTrue(isInsertion ? rows.add(fact) : rows.remove(fact));
   }
 
-  private JointCoordinator coordinator() {
-    return new JointCoordinator(
+  private KeyedUpstream coordinator() {
+    return new KeyedUpstream(
         PLACEMENT,
         GATE,
         ofCoordinator,
         journal(ofCoordinator),
         (_, row) -> down.add(row),
+        Long.MAX_VALUE,
         () -> elapsedMillis);
   }
 
-  private JointPartition<String> partition(boolean hasFile) {
-    return new JointPartition<>(
+  private KeyedDownstream<String> partition(boolean hasFile) {
+    return new KeyedDownstream<>(
         PLACEMENT, GATE, 0, ofPartition, journal(ofPartition), _ -> hasFile, up::add);
   }
 
@@ -92,27 +94,33 @@ class JointGateTest {
     up.clear();
     coordinator = coordinator();
     partition = partition(hasFile);
-    coordinator.recover();
+    coordinator.resend();
     deliver();
   }
 
-  private JointPartition.JointStep prepare(Optional<ClockReading> clock) {
-    coordinator.stepped(List.of(BATCH), clock);
+  /** Returns the clock with which the partition has run the step. */
+  private Optional<ClockReading> prepare(Optional<ClockReading> clock) {
+    coordinator.setClock(clock);
+    coordinator.stepped(List.of(BATCH));
     deliver();
-    JointPartition.JointStep step = partition.join();
+    assertTrue(partition.mayJoin());
+    assertFalse(partition.join());
+    assertEquals(Optional.of(BATCH), partition.next());
     assertFalse(coordinator.mayCommit());
-    partition.vote(true);
+    assertTrue(partition.mustVote() && partition.vote(true).isPresent());
     deliver();
     assertTrue(coordinator.mayCommit() && partition.isFrozen() && !partition.mayStep());
-    return step;
+    return partition.takeClock(Optional::empty);
   }
 
   private void commit() {
     coordinator.commit();
     deliver();
     assertTrue(partition.commit().isPresent());
+    partition.acknowledge();
+    assertEquals(Optional.empty(), partition.next());
     deliver();
-    assertEquals(0, coordinator.outstanding());
+    assertEquals(0, coordinator.unacknowledgedBatches());
   }
 
   @Test
@@ -120,14 +128,18 @@ class JointGateTest {
     restart(true);
     var _ = prepare(Optional.empty());
     restart(true);
-    assertFalse(partition.mustReplay());
+    assertEquals(Optional.empty(), partition.missing());
 
     var _ = prepare(Optional.empty());
     coordinator.commit();
-    assertThrows(OutboxMismatchException.class, () -> restart(false));
+    String error =
+        String.valueOf(
+            assertThrows(OutboxMismatchException.class, () -> restart(false)).getMessage());
+    assertTrue(error.contains("file `prepared`"), error);
     restart(true);
-    assertTrue(partition.mustReplay() && !coordinator.mayStep());
-    partition.replay(journal(ofPartition));
+    assertEquals(OptionalLong.of(1), partition.missing().orElseThrow().prepared());
+    assertFalse(coordinator.mayStep());
+    assertEquals(1, partition.replayed(journal(ofPartition)));
     assertEquals(ofCoordinator, ofPartition);
   }
 
@@ -145,7 +157,7 @@ class JointGateTest {
     restart(true);
     var _ = prepare(Optional.empty());
     commit();
-    coordinator.stepped(List.of(), Optional.empty());
+    coordinator.stepped(List.of());
     assertTrue(coordinator.mayStep() && down.isEmpty());
   }
 
@@ -157,18 +169,20 @@ class JointGateTest {
     commit();
 
     Optional<ClockReading> ofStep = Optional.of(new ClockReading(1, 100));
-    assertEquals(new JointPartition.JointStep(List.of(BATCH), ofStep), prepare(ofStep));
+    assertEquals(ofStep, prepare(ofStep));
     partition.requestBarrier("early");
     deliver();
     assertEquals(Optional.empty(), partition.covered());
     elapsedMillis = 105;
     commit();
     assertEquals(Optional.of("early"), partition.covered());
-    assertEquals(new ClockReading(77, 105), partition.localClock(own));
+    assertEquals(
+        Optional.of(new ClockReading(77, 105)), partition.takeClock(() -> Optional.of(own)));
 
     var _ = prepare(Optional.empty());
     elapsedMillis = 120;
     commit();
-    assertEquals(new ClockReading(77, 120), partition.localClock(own));
+    assertEquals(
+        Optional.of(new ClockReading(77, 120)), partition.takeClock(() -> Optional.of(own)));
   }
 }

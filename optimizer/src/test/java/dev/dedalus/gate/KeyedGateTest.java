@@ -86,12 +86,24 @@ class KeyedGateTest {
   private KeyedUpstream upstream() {
     List<Fact> stored = List.copyOf(upstreamWal).reversed();
     return new KeyedUpstream(
-        PLACEMENT, GATE, stored, journal(upstreamWal), (_, row) -> stream.add(row), WINDOW_BYTES);
+        PLACEMENT,
+        GATE,
+        stored,
+        journal(upstreamWal),
+        (_, row) -> stream.add(row),
+        WINDOW_BYTES,
+        () -> 0);
   }
 
   private KeyedDownstream<String> partition() {
     return new KeyedDownstream<>(
-        PLACEMENT, GATE, 0, List.copyOf(partitionWal), journal(partitionWal), feedback::add);
+        PLACEMENT,
+        GATE,
+        0,
+        List.copyOf(partitionWal),
+        journal(partitionWal),
+        _ -> false,
+        feedback::add);
   }
 
   /** Restarts both ends, and returns the batches that the partition replays. */
@@ -103,10 +115,13 @@ class KeyedGateTest {
     upstream.resend();
     deliver();
     List<StepBatch> replayed = new ArrayList<>();
-    if (partition.mustReplay()) {
-      int count = partition.replay(replayed::add, journal(partitionWal));
-      assertEquals(replayed.size(), count);
-    }
+    partition
+        .missing()
+        .ifPresent(missing -> {
+          missing.replay(replayed::add);
+          assertEquals(StepBatch.EMPTY, replayed.removeFirst());
+          assertEquals(replayed.size(), partition.replayed(journal(partitionWal)));
+        });
     assertFalse(upstream.mayStep());
     answer();
     upstream.stepped(List.of(StepBatch.EMPTY));
@@ -221,9 +236,10 @@ class KeyedGateTest {
   void aMessageOutOfPlaceStopsTheNode() {
     var _ = restart();
     assertThrows(
-        IllegalStateException.class, () -> upstream.received(0, MessageKind.TAKEN.feedback(2)));
-    assertThrows(
-        IllegalStateException.class, () -> partition.received(MessageKind.BATCH.signal(2)));
+        IllegalStateException.class,
+        () -> upstream.received(0, MessageKind.TAKEN.feedback(GATE, 2)));
+    partition.received(MessageKind.BATCH.signal(2));
+    assertThrows(IllegalStateException.class, partition::next);
     partition.received(MessageKind.MARKER.signal(0));
     assertThrows(IllegalStateException.class, partition::next);
   }

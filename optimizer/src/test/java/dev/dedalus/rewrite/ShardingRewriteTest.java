@@ -124,7 +124,8 @@ class ShardingRewriteTest {
   }
 
   private static Step step(String rewrite, int shards) {
-    return new Step(rewrite, "front", List.of(), Optional.empty(), new TreeMap<>(), 1, shards);
+    return new Step(
+        rewrite, "front", List.of(), Optional.empty(), new TreeMap<>(), 1, shards, Step.Links.NONE);
   }
 
   private static Replay accepted(CheckedProgram program, List<Step> steps) {

@@ -24,6 +24,7 @@ class JointGateIT extends NumberingIT {
   }
 
   @Test
+  @Tag("slow-kills")
   void aStepWithoutAllVotesIsAborted() throws Exception {
     try (Running running = start(2);
         NumberingLoad load = new NumberingLoad(running)) {
@@ -34,6 +35,7 @@ class JointGateIT extends NumberingIT {
       running
           .command()
           .await(() -> metric(running, "dedalus_gate_batches_outstanding") > 0, "a step");
+      running.command().await(() -> metric(running, "dedalus_joint_silent") == 1, "a silence");
       running.kill(PARTITION);
       assertTrue(running.awaitAgain(PARTITION, 1, "error:").isPresent());
       running.command().await(() -> isAnswered(running), "a reply");

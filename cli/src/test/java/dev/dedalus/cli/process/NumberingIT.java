@@ -129,19 +129,33 @@ abstract class NumberingIT {
   private List<String> plan(int partitions) throws IOException {
     String steps =
         """
-        [{"rewrite": "%s", "component": "store", "into": "sequencer", "rules": [%s]},
+        [{"rewrite": "%s", "component": "store", "into": "sequencer", "rules": [%s]%s},
          {"rewrite": "co-hash-partitioning", "component": "store", "partitions": %d}]
         """
             .formatted(
                 rewrite,
-                IntStream.rangeClosed(1, 13)
+                movedRules()
                     .mapToObj(rule -> "\"r" + rule + "\"")
                     .collect(Collectors.joining(", ")),
+                links(),
                 partitions);
     Path file = Files.writeString(work.resolve("steps.json"), steps);
     return partitions == 0
-        ? List.of("--base", PROGRAM)
-        : List.of("--steps", file.toString(), PROGRAM);
+        ? List.of("--base", program())
+        : List.of("--steps", file.toString(), program());
+  }
+
+  String program() throws IOException {
+    return PROGRAM;
+  }
+
+  IntStream movedRules() {
+    return IntStream.rangeClosed(1, 13);
+  }
+
+  /** Further fields of the decoupling step, after a comma. */
+  String links() {
+    return "";
   }
 
   static double metric(Running running, String name) {

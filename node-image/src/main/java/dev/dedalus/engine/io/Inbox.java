@@ -2,6 +2,7 @@ package dev.dedalus.engine.io;
 
 import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.storage.BlobPool;
+import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.transport.RowSink;
@@ -16,6 +17,7 @@ public final class Inbox implements RowSink {
   private final WireRowCodec[] columns;
   private final @Nullable HeadSink[] heads;
   private final int[][] handles;
+  private final LeafCodec codec;
   private final BlobPool blobs;
   private final RowQueue queue = new RowQueue();
   private int count;
@@ -34,10 +36,11 @@ public final class Inbox implements RowSink {
    * @param columns the codec of each relation, by its number
    * @param heads the sink of each relation, or null if no rule reads it
    */
-  Inbox(WireRowCodec[] columns, @Nullable HeadSink[] heads, BlobPool blobs) {
+  Inbox(WireRowCodec[] columns, @Nullable HeadSink[] heads, LeafCodec codec) {
     this.columns = columns;
     this.heads = heads;
-    this.blobs = blobs;
+    this.codec = codec;
+    this.blobs = codec.blobs();
     this.handles = new int[columns.length][];
     for (int i = 0; i < columns.length; i++) {
       handles[i] = columns[i].handles();
@@ -124,6 +127,28 @@ public final class Inbox implements RowSink {
       at += columns[(int) queue.cells[at]].width() + 1;
     }
     return messages;
+  }
+
+  /** A condition on a queued message, whose leaves begin at an offset of the cells. */
+  interface Condition {
+    boolean holds(int relation, long[] cells, int from);
+  }
+
+  /** Returns whether a condition holds for one of the oldest messages. */
+  boolean anyMatch(int most, Condition condition) {
+    int at = queue.head;
+    for (int i = Math.min(most, count); i > 0; i--) {
+      int relation = (int) queue.cells[at];
+      if (condition.holds(relation, queue.cells, at + 1)) {
+        return true;
+      }
+      at += columns[relation].width() + 1;
+    }
+    return false;
+  }
+
+  LeafCodec codec() {
+    return codec;
   }
 
   /**

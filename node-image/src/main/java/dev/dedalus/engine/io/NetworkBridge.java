@@ -37,7 +37,7 @@ public final class NetworkBridge {
       heads[number] = stores.arrivals(relation.name());
     }
     this.taken = new long[count];
-    this.inbox = new Inbox(columns, heads, codec.blobs());
+    this.inbox = new Inbox(columns, heads, codec);
     this.stores = stores;
     codec.blobs().pins().reportTo(wire.network()::retained);
     Optional<Gate> gate = wire.placement().gateAt(wire.self().part());

@@ -70,6 +70,11 @@ public final class CompiledTimers implements RowTimers {
     return List.copyOf(taken);
   }
 
+  @Override
+  public List<String> due(long dueBy) {
+    return timers.stream().filter(timer -> timer.isDue(dueBy)).map(Timer::name).toList();
+  }
+
   /** Returns the timer with the earliest deadline that has passed, or null. */
   private @Nullable Timer next(long now) {
     Timer earliest = null;

@@ -28,6 +28,9 @@ public interface RowTimers {
   /** Like {@link #take(int, long)}, for the rows that were due at an earlier time. */
   List<Fact> take(int most, long dueBy, long now);
 
+  /** Returns the names of the timers that have a row which is due at some time. */
+  List<String> due(long dueBy);
+
   /**
    * Returns the nanoseconds until the next row is due, at least 0, or nothing if there is no row.
    */

@@ -33,6 +33,7 @@ public final class StageSchedule {
   private final NodeStores stores;
   private final LeafCodec codec;
   private final List<Runnable> stages = new ArrayList<>();
+  private final List<Integer> levelStarts = new ArrayList<>();
   private final Map<Integer, List<Integer>> readers = new HashMap<>();
   private final Map<Integer, List<DeltaListener>> marks = new HashMap<>();
   private final Map<Integer, List<Runnable>> folds = new HashMap<>();
@@ -60,6 +61,7 @@ public final class StageSchedule {
             .collect(Collectors.groupingBy(rule -> joins.transients().get(rule).head()));
     Set<Integer> begun = new HashSet<>();
     for (int store : plan.order()) {
+      startLevelsUpTo(plan.level(store));
       CogroupOperator cogroups = stores.cogroupsOf(store);
       if (cogroups == null) {
         addTransient(store, joins, code);
@@ -87,11 +89,23 @@ public final class StageSchedule {
       }
       contain(store);
     }
+    startLevelsUpTo(given.gates().levels().count());
     readers.forEach((store, by) -> {
       if (stores.owner(store) instanceof TransientRelation relation) {
         relation.readBy(by.stream().mapToInt(Integer::intValue).toArray());
       }
     });
+  }
+
+  private void startLevelsUpTo(int level) {
+    while (levelStarts.size() <= level) {
+      levelStarts.add(stages.size());
+    }
+  }
+
+  /** Returns the first stage of each level, followed by the number of stages. */
+  public List<Integer> levelStarts() {
+    return levelStarts;
   }
 
   private void addFixpoint(RecursiveComponents.Cycle cycle, JoinPlans joins, CompiledRuleSet code) {

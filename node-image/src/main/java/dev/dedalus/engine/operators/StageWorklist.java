@@ -134,7 +134,7 @@ public final class StageWorklist {
   }
 
   /** Like {@link #take(int)}, but leaves the stages from {@code end} on. */
-  int take(int from, int end) {
+  public int take(int from, int end) {
     int stage = take(from);
     if (stage >= end) {
       schedule(stage);

@@ -81,6 +81,13 @@ public final class StepBudget implements WorkMeter.Gauge {
     nextTick();
   }
 
+  /** Replaces the allowance of the running step by a larger one. */
+  public void raise(StepAllowance larger) {
+    allowance = larger;
+    rowsMax = larger.rows() + movedRows;
+    work.raise(larger);
+  }
+
   /** Starts counting for another tick. */
   public void nextTick() {
     tick++;

@@ -2,15 +2,17 @@ package dev.dedalus.engine.plan;
 
 import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.ir.PlainRule;
+import dev.dedalus.evaluate.ir.StoreLevels;
 import dev.dedalus.semantics.StronglyConnected;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * A topological order of a node's stores, in which the stores of a recursive component or of a
- * cogroup plan are adjacent.
+ * A topological order of a node's stores by level, in which the stores of a recursive component or
+ * of a cogroup plan are adjacent.
  */
 final class EvaluationOrder {
   private final StepRules given;
@@ -18,6 +20,7 @@ final class EvaluationOrder {
   private final List<PlainRule> rules;
   private final List<Set<Integer>> together = new ArrayList<>();
   private List<Integer> stores = List.of();
+  private int[] levels = {};
   private Optional<ContainedStores> contained = Optional.empty();
 
   /**
@@ -41,11 +44,15 @@ final class EvaluationOrder {
   }
 
   /**
-   * Makes stores adjacent, unless another store must be evaluated between them.
+   * Makes stores adjacent, unless another store must be evaluated between them, or their levels
+   * differ.
    *
    * @return whether they are now adjacent
    */
   boolean tryPlaceTogether(Set<Integer> some) {
+    if (some.stream().map(this::level).distinct().count() > 1) {
+      return false;
+    }
     together.add(some);
     if (trySort()) {
       return true;
@@ -73,7 +80,8 @@ final class EvaluationOrder {
     together.forEach(edges::tie);
     contained.ifPresent(some -> edges.add(some.budget(), some.abandoned()));
     List<Integer> sorted = new ArrayList<>();
-    for (List<Integer> component : StronglyConnected.of(edges.all())) {
+    List<List<Integer>> components = StronglyConnected.of(edges.all());
+    for (List<Integer> component : components) {
       if (component.size() > 1 && !together.contains(Set.copyOf(component))) {
         return false;
       }
@@ -81,8 +89,16 @@ final class EvaluationOrder {
       members.sort((a, b) -> Integer.compare(stores.indexOf(a), stores.indexOf(b)));
       sorted.addAll(members);
     }
+    levels =
+        StoreLevels.of(
+            components, edges.all(), store -> given.gates().levelOf(given.catalog().shape(store)));
+    sorted.sort(Comparator.comparingInt(this::level));
     stores = sorted;
     return true;
+  }
+
+  int level(int store) {
+    return levels[store];
   }
 
   List<Integer> stores() {

@@ -267,6 +267,11 @@ public final class RulePlan {
     return order.stores();
   }
 
+  /** Returns the level of a tick at which a store is evaluated. */
+  public int level(int store) {
+    return order.level(store);
+  }
+
   /** Whether a rule has a positive literal on a transient store. */
   boolean isTransient(PlainRule rule) {
     return rule.body().stream()

@@ -1,10 +1,10 @@
 package dev.dedalus.node.gate;
 
-import dev.dedalus.gate.BarrierRequests;
+import dev.dedalus.gate.KeyedDownstream;
 
 /** Counts the arrivals of a partition that the markers of its gate cover. */
 final class CoveredArrivals implements Barriers {
-  private final BarrierRequests<Received> protocol;
+  private final KeyedDownstream<Received> protocol;
   private final GateContext context;
 
   /** Until the first marker, no arrival and no timer is covered. */
@@ -16,7 +16,7 @@ final class CoveredArrivals implements Barriers {
   /** The arrivals that the node had received in this incarnation at some time. */
   record Received(long facts, long rows, long nanos) {}
 
-  CoveredArrivals(BarrierRequests<Received> protocol, GateContext context) {
+  CoveredArrivals(KeyedDownstream<Received> protocol, GateContext context) {
     this.protocol = protocol;
     this.context = context;
     this.covered = new Received(0, 0, context.clock().nanos() - 1);

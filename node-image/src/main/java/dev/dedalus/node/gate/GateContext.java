@@ -14,7 +14,6 @@ import java.util.Optional;
 /**
  * What the end of a gate needs of its node during one incarnation.
  *
- * @param peers stages a message for a node at the other end
  * @param stored the gate's rows in the WAL
  * @param changes the changes that no write has taken yet; empty without a WAL
  * @param prepared present together with the changes
@@ -24,7 +23,6 @@ public record GateContext(
     Placement placement,
     PhysicalNode node,
     MessageSender sender,
-    GateWriter.Sink peers,
     StoredGateRows stored,
     Optional<ChangeBuffer> changes,
     Optional<PreparedFile> prepared,

@@ -80,7 +80,7 @@ public final class GateDrain {
 
   private void announce() {
     for (String downstream : context.across(gate)) {
-      context.peers().send(downstream, gate.paused().name(), Row.of(Value.of(isPaused)));
+      context.sender().toPeer(downstream, gate.paused().name(), Row.of(Value.of(isPaused)));
     }
   }
 }

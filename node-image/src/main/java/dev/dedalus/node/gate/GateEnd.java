@@ -14,13 +14,7 @@ import java.util.Optional;
  * Gate}, or a pass-through. Used by one thread.
  */
 public sealed interface GateEnd
-    permits NoGate,
-        UpstreamGateEnd,
-        DownstreamGateEnd,
-        KeyedUpstreamEnd,
-        KeyedDownstreamEnd,
-        JointCoordinatorEnd,
-        JointPartitionEnd {
+    permits NoGate, UpstreamGateEnd, DownstreamGateEnd, KeyedUpstreamEnd, KeyedDownstreamEnd {
   /** Creates the gate end that the plan gives a node. */
   static GateEnd of(GateContext context, UnsentMessages unsent) {
     String part = context.node().part();
@@ -29,15 +23,10 @@ public sealed interface GateEnd
       return new NoGate(context.sender());
     }
     boolean isUpstream = gate.from().equals(part);
-    if (gate.isJoint()) {
-      return isUpstream
-          ? new JointCoordinatorEnd(context, gate, unsent)
-          : new JointPartitionEnd(context, gate, unsent);
-    }
     if (gate.isKeyed()) {
       return isUpstream
-          ? new KeyedUpstreamEnd(context, gate)
-          : new KeyedDownstreamEnd(context, gate);
+          ? new KeyedUpstreamEnd(context, gate, unsent)
+          : new KeyedDownstreamEnd(context, gate, unsent);
     }
     List<String> others = context.across(gate);
     int partitions = context.placement().part(part).partitions();
@@ -68,6 +57,26 @@ public sealed interface GateEnd
    * @throws IllegalStateException if a message is missing or duplicated; the node must stop
    */
   Optional<StepBatch> take(boolean arrivalsWait);
+
+  /** Continues a joint step with links up, after {@link #take} has returned no more batches. */
+  default void continueJointStep(Stepper stepper, boolean arrivalsWait) {}
+
+  /** Returns whether the next step must run even without arrivals. */
+  default boolean wantsStep() {
+    return false;
+  }
+
+  /**
+   * Returns whether this end has taken over the step with the waiting arrivals, or postponed it.
+   */
+  default boolean tryTakeOver(Stepper stepper) {
+    return false;
+  }
+
+  /** Returns the process of the group whose silence keeps this node from stepping. */
+  default Optional<String> silentPeer() {
+    return Optional.empty();
+  }
 
   /** Returns whether a step may take arrivals. Only {@link #take} changes false to true. */
   boolean takesArrivals();

@@ -12,6 +12,7 @@ public final class GateMetrics {
   final SingleWriterCounter replayedBatches = new SingleWriterCounter();
   final SingleWriterCounter jointSteps = new SingleWriterCounter();
   final SingleWriterCounter jointNanos = new SingleWriterCounter();
+  private final SingleWriterCounter silent = new SingleWriterCounter();
   private final SingleWriterCounter outstanding = new SingleWriterCounter();
   private final SingleWriterCounter waitingBytes = new SingleWriterCounter();
 
@@ -23,6 +24,7 @@ public final class GateMetrics {
     Metric.GATE_BARRIER_SECONDS.count(
         registry, () -> (double) barrierNanos.get() / TimeUnit.SECONDS.toNanos(1));
     Metric.GATE_BATCHES_REPLAYED.count(registry, replayedBatches);
+    Metric.JOINT_SILENT.gauge(registry, silent::get);
     Metric.JOINT_STEPS.count(registry, jointSteps);
     Metric.JOINT_SECONDS.count(
         registry, () -> (double) jointNanos.get() / TimeUnit.SECONDS.toNanos(1));
@@ -30,6 +32,7 @@ public final class GateMetrics {
 
   /** Publishes the state of a gate after a pass. */
   public void update(GateEnd gate) {
+    silent.set(gate.silentPeer().isPresent() ? 1 : 0);
     outstanding.set(gate.outstanding());
     waitingBytes.set(gate.heldBytes() + gate.queuedBytes());
   }

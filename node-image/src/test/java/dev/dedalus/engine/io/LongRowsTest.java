@@ -159,7 +159,7 @@ class LongRowsTest {
                     new Catalog(), new LimitErrors(List.of()), new NodeMemory(codec.blobs()))),
             0,
             false);
-    Inbox inbox = new Inbox(new WireRowCodec[] {columns}, new HeadSink[] {arrivals}, codec.blobs());
+    Inbox inbox = new Inbox(new WireRowCodec[] {columns}, new HeadSink[] {arrivals}, codec);
     RowLayout types = RowLayout.of(relation.columns().stream().map(Relation.Column::type).toList());
     for (int sent = 0, taken = 0; taken < LENGTH_MAX; ) {
       for (int i = 0; i < 3 && sent < LENGTH_MAX; i++, sent++) {

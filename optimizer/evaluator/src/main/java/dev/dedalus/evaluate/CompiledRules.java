@@ -16,6 +16,7 @@ import java.util.Map;
  * @param occurrences by store: what follows from a change of it; for inner stores, inside the group
  * @param constant rules that hold without any changing row, until a negated one comes
  * @param stages of a tick, in order
+ * @param levelStarts the first stage of each level, followed by the number of stages
  * @param inputs by relation: the store that arrivals and carried rows go to
  * @param constants rows of the relations that never change
  * @param slots how many a frame needs
@@ -28,6 +29,7 @@ record CompiledRules(
     List<List<Occurrence>> occurrences,
     List<Instruction> constant,
     List<Stage> stages,
+    List<Integer> levelStarts,
     Map<String, Integer> inputs,
     Map<String, List<Row>> constants,
     int slots) {
@@ -40,7 +42,17 @@ record CompiledRules(
   /** Returns the same rules with other rows in the relations that never change. */
   CompiledRules withConstants(Map<String, List<Row>> rows) {
     return new CompiledRules(
-        catalog, ruleIds, ruleHeads, errors, occurrences, constant, stages, inputs, rows, slots);
+        catalog,
+        ruleIds,
+        ruleHeads,
+        errors,
+        occurrences,
+        constant,
+        stages,
+        levelStarts,
+        inputs,
+        rows,
+        slots);
   }
 
   /** Part of a tick. */

@@ -47,6 +47,11 @@ final class LimitMeter {
     bytesOfStep = 0;
   }
 
+  /** Replaces the allowance of the running step by a larger one. */
+  void raise(StepAllowance larger) {
+    allowance = larger;
+  }
+
   /** Ends a tick. Rows that are added from now on count for the next tick. */
   void endTick() {
     tick++;

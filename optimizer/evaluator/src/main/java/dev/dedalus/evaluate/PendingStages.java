@@ -32,14 +32,13 @@ final class PendingStages {
     due.set(stage);
   }
 
-  /**
-   * Removes and returns the first pending stage at or after {@code from}, or -1 if there is none.
-   */
-  int take(int from) {
+  /** Removes and returns the first pending stage of a range, or -1 if there is none. */
+  int take(int from, int end) {
     int stage = due.nextSetBit(from);
-    if (stage >= 0) {
-      due.clear(stage);
+    if (stage < 0 || stage >= end) {
+      return -1;
     }
+    due.clear(stage);
     return stage;
   }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -147,6 +148,19 @@ final class ReferenceEvaluator {
       StepSignals ofStep,
       Predicate<Fact> forgets,
       TickListener ticksListener) {
+    begin(arrivals, allowance, ofStep, ticksListener);
+    SortedMap<Integer, Collection<RowChange>> gated = batch.changes();
+    take(gated, 0);
+    tick();
+    add(arrivals, -1);
+    return finish(untilQuiet(1, gated), forgets);
+  }
+
+  private void begin(
+      Collection<Fact> arrivals,
+      StepAllowance allowance,
+      StepSignals ofStep,
+      TickListener ticksListener) {
     listener = ticksListener;
     changes = new ArrayList<>();
     messages.clear();
@@ -157,12 +171,63 @@ final class ReferenceEvaluator {
     work.startStep(allowance);
     signals = ofStep;
     start();
-    SortedMap<Integer, Collection<RowChange>> gated = batch.changes();
     add(arrivals, 1);
-    take(gated, 0);
-    tick();
-    add(arrivals, -1);
-    long ticks = untilQuiet(1, gated);
+  }
+
+  /** A step without signals that runs level by level. */
+  final class Paused implements PausedStep {
+    private final Collection<Fact> arrivals;
+    private final LongFunction<StepAllowance> allowance;
+    private long linkRows;
+    private long ticks;
+    private int level;
+
+    /**
+     * Begins the step.
+     *
+     * @param allowance the limits after a number of changes on incoming links
+     */
+    Paused(
+        Collection<Fact> arrivals,
+        LongFunction<StepAllowance> allowance,
+        TickListener ticksListener) {
+      this.arrivals = arrivals;
+      this.allowance = allowance;
+      begin(
+          arrivals,
+          allowance.apply(0),
+          new StepSignals(Containment.NONE, SendGuard.NONE),
+          ticksListener);
+      var _ = batchBuilder.takeRecent();
+    }
+
+    @Override
+    public Output advance(List<StepBatch.Entry> entries) {
+      linkRows += entries.size();
+      meter.raise(allowance.apply(linkRows));
+      work.raise(allowance.apply(linkRows));
+      if (level == 0 && ticks > 0) {
+        carryInto(ticks + 1);
+      }
+      entries.forEach(entry -> take(new RowChange(entry.relation(), entry.row(), entry.sign())));
+      runConstantRules();
+      runStages(rules.levelStarts().get(level), rules.levelStarts().get(level + 1));
+      level = (level + 1) % gates.levels().count();
+      if (level == 0) {
+        endTick();
+        add(++ticks == 1 ? arrivals : List.of(), -1);
+      }
+      return new Output(batchBuilder.takeRecent(), level == 0 && ticks > 1 && carried.isEmpty());
+    }
+
+    /** Ends the step, which must be quiet. */
+    StepCounts complete(Predicate<Fact> forgets) {
+      return finish(ticks, forgets);
+    }
+  }
+
+  private StepCounts finish(long ticksSoFar, Predicate<Fact> forgets) {
+    long ticks = ticksSoFar;
     end();
     List<Fact> gone = forgettable.forget(forgets, this::isCarried);
     if (!gone.isEmpty()) {
@@ -194,11 +259,13 @@ final class ReferenceEvaluator {
   }
 
   private void take(SortedMap<Integer, Collection<RowChange>> gated, int tick) {
-    for (RowChange change : gated.getOrDefault(tick, List.of())) {
-      if (rules.inputs().containsKey(change.relation())) {
-        input(change.relation()).add(change.row(), change.sign());
-        changes.add(change);
-      }
+    gated.getOrDefault(tick, List.of()).forEach(this::take);
+  }
+
+  private void take(RowChange change) {
+    if (rules.inputs().containsKey(change.relation())) {
+      input(change.relation()).add(change.row(), change.sign());
+      changes.add(change);
     }
   }
 
@@ -211,17 +278,22 @@ final class ReferenceEvaluator {
     int last = gated.isEmpty() ? 0 : gated.lastKey();
     long tick = 0;
     do {
-      List<RowChange> next = carried;
-      carried = new ArrayList<>();
-      next.forEach(change -> input(change.relation()).add(change.row(), change.sign()));
-      if (++tick <= last) {
+      carryInto(ticksBefore + ++tick);
+      if (tick <= last) {
         take(gated, (int) tick);
       }
-      meter.checkTick(ticksBefore + tick, next);
-      batchBuilder.nextTick();
       tick();
     } while (!carried.isEmpty() || tick < last);
     return ticksBefore + tick;
+  }
+
+  /** Begins the tick with this number, counted from 1, with the changes of the retained rows. */
+  private void carryInto(long tick) {
+    List<RowChange> next = carried;
+    carried = new ArrayList<>();
+    next.forEach(change -> input(change.relation()).add(change.row(), change.sign()));
+    meter.checkTick(tick, next);
+    batchBuilder.nextTick();
   }
 
   /** The state changes of the last step, which are partial if the step hit a limit. */
@@ -309,14 +381,28 @@ final class ReferenceEvaluator {
   }
 
   private void tick() {
+    runConstantRules();
+    List<Fact> signalled = signals.nextTick(work);
+    add(signalled, 1);
+    runStages(0, rules.stages().size());
+    signals.checkSends(this);
+    add(signalled, -1);
+    signals.endTick(work);
+    endTick();
+  }
+
+  private void runConstantRules() {
     if (!hasTicked) {
       hasTicked = true;
       rules.constant().forEach(rule -> rule.run(frame));
     }
-    List<Fact> signalled = signals.nextTick(work);
-    add(signalled, 1);
+  }
+
+  private void runStages(int from, int end) {
     boolean awaitsBudget = !signals.containment().relations().isEmpty();
-    for (int next = pendingStages.take(0); next >= 0; next = pendingStages.take(next)) {
+    for (int next = pendingStages.take(from, end);
+        next >= 0;
+        next = pendingStages.take(next, end)) {
       if (awaitsBudget && next >= budgetStage) {
         awaitsBudget = false;
         signals.startRequest(input(Relation.BUDGET), work);
@@ -332,9 +418,9 @@ final class ReferenceEvaluator {
             folds.renumber(rule, derivations);
       }
     }
-    signals.checkSends(this);
-    add(signalled, -1);
-    signals.endTick(work);
+  }
+
+  private void endTick() {
     derivations.report(rules.ruleIds(), listener);
     derivations.endTick();
     work.endTick();

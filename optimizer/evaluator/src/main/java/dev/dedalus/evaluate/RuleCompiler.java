@@ -45,9 +45,17 @@ final class RuleCompiler {
    */
   static CompiledRules compile(
       RuleSet rules, List<CheckedRule> checked, Map<String, List<Row>> constants) {
-    translate(rules, checked);
+    return compile(rules, checked, constants, GateChannels.NONE);
+  }
 
-    return new RuleCompiler(rules).compile(checked, constants);
+  /** Compiles the rules of a part at a gate, whose stages are ordered by level. */
+  static CompiledRules compile(
+      RuleSet rules,
+      List<CheckedRule> checked,
+      Map<String, List<Row>> constants,
+      GateChannels gates) {
+    translate(rules, checked);
+    return new RuleCompiler(rules).compile(checked, constants, gates);
   }
 
   /** Adds the rules in plain terms to an empty set. */
@@ -59,16 +67,24 @@ final class RuleCompiler {
     }
   }
 
-  private CompiledRules compile(List<CheckedRule> checked, Map<String, List<Row>> constants) {
-    TickOrder order = TickOrder.of(rules);
+  private CompiledRules compile(
+      List<CheckedRule> checked, Map<String, List<Row>> constants, GateChannels gates) {
+    TickOrder order = TickOrder.of(rules, gates::levelOf);
     for (int store = 0; store < catalog.size(); store++) {
       occurrences.add(new ArrayList<>());
     }
     for (PlainRule rule : order.rules()) {
       compile(rule, order.isRecursive(rule));
     }
+    List<Integer> levelStarts = new ArrayList<>();
     for (List<Integer> component : order.components()) {
+      while (levelStarts.size() <= order.level(component.getFirst())) {
+        levelStarts.add(stages.size());
+      }
       schedule(component, order);
+    }
+    while (levelStarts.size() <= gates.levels().count()) {
+      levelStarts.add(stages.size());
     }
     Map<String, Integer> inputs = new TreeMap<>();
     for (int store = 0; store < catalog.size(); store++) {
@@ -85,6 +101,7 @@ final class RuleCompiler {
         occurrences,
         constant,
         stages,
+        levelStarts,
         inputs,
         constants,
         slots);

@@ -37,7 +37,12 @@ public record StepBatch(List<Entry> entries) {
    * @param tick of the step, from 0
    * @param relation a channel of the gate
    */
-  public record Entry(int tick, Kind kind, String relation, Row row) {}
+  public record Entry(int tick, Kind kind, String relation, Row row) {
+    /** Returns -1 for a row that goes, and otherwise 1. */
+    public int sign() {
+      return kind == Kind.GOES ? -1 : 1;
+    }
+  }
 
   /** Whether the step changed nothing. */
   public boolean isEmpty() {

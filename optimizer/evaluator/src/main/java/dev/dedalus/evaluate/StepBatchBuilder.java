@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the changes that steps send through a gate into batches. */
 public final class StepBatchBuilder {
@@ -18,6 +19,9 @@ public final class StepBatchBuilder {
 
   /** The index of the latest entry that inserted a row, until that row is removed. */
   private final Map<Fact, Integer> coming = new HashMap<>();
+
+  /** The single changes since {@link #takeRecent}, which only a paused step collects. */
+  private @Nullable List<Entry> recent;
 
   private int tick;
 
@@ -35,7 +39,15 @@ public final class StepBatchBuilder {
   public void start() {
     entries.clear();
     coming.clear();
+    recent = null;
     tick = 0;
+  }
+
+  /** Returns the changes since the last call in this step, and collects the following ones. */
+  public List<Entry> takeRecent() {
+    List<Entry> taken = recent == null ? List.of() : recent;
+    recent = new ArrayList<>();
+    return taken;
   }
 
   /** Advances to the next tick. */
@@ -55,6 +67,9 @@ public final class StepBatchBuilder {
     }
     Row row = located.slice(1, located.arity());
     Fact fact = new Fact(relation, row);
+    if (recent != null) {
+      recent.add(new Entry(tick, sign > 0 ? Kind.COMES : Kind.GOES, relation, row));
+    }
     if (sign > 0) {
       coming.put(fact, entries.size());
       entries.add(new Entry(tick, Kind.COMES, relation, row));

@@ -70,14 +70,15 @@ public final class StepFunction {
   public static StepFunction of(Placement placement, PhysicalNode node, StepSettings settings) {
     Part part = placement.part(node.part());
     ChangingRules changing = ChangingRules.of(placement, node, settings);
+    GateChannels gates = GateChannels.of(placement, part.name());
     CompiledRules compiled =
-        RuleCompiler.compile(changing.empty(), changing.rules(), changing.constants());
+        RuleCompiler.compile(changing.empty(), changing.rules(), changing.constants(), gates);
     return new StepFunction(
         compiled,
         changing.once(),
         settings.limits(),
         InitialRows.of(placement, node),
-        GateChannels.of(placement, part.name()),
+        gates,
         placement.readsClock(part),
         Containment.of(placement, part),
         SendGuard.NONE);
@@ -132,7 +133,7 @@ public final class StepFunction {
         .toList();
   }
 
-  /** Whether the node is behind a gate: its first step takes the first batch. */
+  /** Whether the node reads rows from a gate. */
   public boolean isBehindGate() {
     return !gates.taken().isEmpty();
   }
@@ -203,13 +204,7 @@ public final class StepFunction {
       StepBatch batch,
       Predicate<Fact> forgets,
       TickListener listener) {
-    boolean started = state.isStarted();
-    if (!started && !arrivals.isEmpty()) {
-      throw new IllegalArgumentException("a node's first step takes no arrivals");
-    }
-    if (!started) {
-      listener.constants(rules.constants());
-    }
+    announce(state, arrivals, listener);
     // A cost estimate must not count a request that was abandoned.
     StepSignals signals =
         new StepSignals(limits.fixed() ? Containment.NONE : containment, sendGuard);
@@ -228,6 +223,15 @@ public final class StepFunction {
     }
   }
 
+  private void announce(NodeState state, Collection<Fact> arrivals, TickListener listener) {
+    if (!state.isStarted()) {
+      if (!arrivals.isEmpty()) {
+        throw new IllegalArgumentException("a node's first step takes no arrivals");
+      }
+      listener.constants(rules.constants());
+    }
+  }
+
   /** Returns empty if a request was abandoned, so that the step must be repeated. */
   private Optional<StepResult> attempt(
       NodeState state,
@@ -236,49 +240,111 @@ public final class StepFunction {
       StepSignals signals,
       Predicate<Fact> forgets,
       TickListener listener) {
-    boolean started = state.isStarted();
-    ReferenceEvaluator engine = state.take(rules);
-    boolean moved = engine != null;
-    if (engine == null) {
-      engine = new ReferenceEvaluator(rules, gates);
-      if (started) {
+    Attempt attempt = new Attempt(state, arrivals);
+    try {
+      StepAllowance allowance = attempt.allowance(batch.entries().size());
+      return Optional.of(
+          attempt.result(
+              attempt.engine.step(attempt.input, batch, allowance, signals, forgets, listener)));
+    } catch (StepException | FunctionException exceeded) {
+      attempt.undo();
+      if (!signals.hasRequest()) {
+        throw exceeded;
+      }
+      signals.abandon(exceeded, attempt.engine);
+      return Optional.empty();
+    }
+  }
+
+  /** A step from a state, with the evaluator of that state if it still has one. */
+  private final class Attempt {
+    private final NodeState state;
+    private final ReferenceEvaluator engine;
+    private final boolean isMoved;
+    private final Collection<Fact> input;
+    private final long storedRows;
+
+    Attempt(NodeState state, Collection<Fact> arrivals) {
+      ReferenceEvaluator held = state.take(rules);
+      this.state = state;
+      this.isMoved = held != null;
+      this.engine = held != null ? held : new ReferenceEvaluator(rules, gates);
+      if (!isMoved && state.isStarted()) {
         engine.restore(state.facts());
       }
+      this.input = state.isStarted() ? arrivals : state.facts();
+      this.storedRows = engine.storedRows();
     }
-    try {
-      Collection<Fact> input = started ? arrivals : state.facts();
+
+    StepAllowance allowance(long gateRows) {
       long count = readsClock ? ClockReading.countOthers(input) : input.size();
       StepAllowance allowance =
           state.recoveredRows() > 0
               ? limits.forRecovery(state.recoveredRows())
-              : limits.forStep(count + batch.entries().size(), engine.storedRows());
-      if (started && limits.fixed()) {
-        allowance = allowance.withinHeap(limits.heapBytes());
-      }
-      StepCounts counts = engine.step(input, batch, allowance, signals, forgets, listener);
+              : limits.forStep(count + gateRows, storedRows);
+      return state.isStarted() && limits.fixed()
+          ? allowance.withinHeap(limits.heapBytes())
+          : allowance;
+    }
+
+    /** Returns the evaluator's state, from which the earlier one then follows. */
+    NodeState next() {
       NodeState next = NodeState.of(engine);
-      if (moved) {
+      if (isMoved) {
         state.supersede(next, engine.changes());
       }
-      return Optional.of(
-          new StepResult(
-              next,
-              engine.messages(),
-              engine.batches(!started),
-              engine.standing(),
-              engine.changes(),
-              counts));
-    } catch (StepException | FunctionException exceeded) {
-      if (moved) {
-        state.supersede(NodeState.of(engine), engine.changes());
-        List<Fact> before = state.facts();
-        state.supersede(NodeState.carrying(before), List.of());
+      return next;
+    }
+
+    StepResult result(StepCounts counts) {
+      return new StepResult(
+          next(),
+          engine.messages(),
+          engine.batches(!state.isStarted()),
+          engine.standing(),
+          engine.changes(),
+          counts);
+    }
+
+    void undo() {
+      if (isMoved) {
+        var _ = next();
+        state.supersede(NodeState.carrying(state.facts()), List.of());
       }
-      if (!signals.hasRequest()) {
-        throw exceeded;
-      }
-      signals.abandon(exceeded, engine);
-      return Optional.empty();
+    }
+  }
+
+  /** Begins a step at a gate with links up. The earlier state keeps its facts meanwhile. */
+  public OpenStep begin(NodeState state, Collection<Fact> arrivals, TickListener listener) {
+    announce(state, arrivals, listener);
+    return new OpenStep(new Attempt(state, arrivals), listener);
+  }
+
+  /** A step of the reference evaluator that pauses between levels. */
+  public static final class OpenStep implements PausedStep {
+    private final Attempt attempt;
+    private final ReferenceEvaluator.Paused paused;
+    private final NodeState current;
+
+    private OpenStep(Attempt attempt, TickListener listener) {
+      this.attempt = attempt;
+      this.paused = attempt.engine.new Paused(attempt.input, attempt::allowance, listener);
+      this.current = attempt.next();
+    }
+
+    /** The state with the changes so far, which is only for inspection. */
+    public NodeState current() {
+      return current;
+    }
+
+    @Override
+    public Output advance(List<StepBatch.Entry> changes) {
+      return paused.advance(changes);
+    }
+
+    /** Ends the step, once all processes are quiet in the same tick. */
+    public StepResult complete(Predicate<Fact> forgets) {
+      return attempt.result(paused.complete(forgets));
     }
   }
 

@@ -80,6 +80,11 @@ public final class WorkMeter {
     rule = PlainRule.UNCOUNTED;
   }
 
+  /** Replaces the allowance of the running step by a larger one. */
+  public void raise(StepAllowance larger) {
+    allowance = larger;
+  }
+
   private long interval() {
     return Math.min(INTERVAL, allowance.request().work() / 256);
   }

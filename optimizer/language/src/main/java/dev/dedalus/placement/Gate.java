@@ -24,6 +24,7 @@ import java.util.TreeSet;
  *     only: each its own rows, and the part before sends them as one message
  * @param broadcast the channels of a keyed gate whose rows go to every partition
  * @param logged the channels of a keyed gate whose rows the upstream node writes to its WAL
+ * @param links what only a joint gate has
  */
 public record Gate(
     String from,
@@ -32,7 +33,8 @@ public record Gate(
     Delivery delivery,
     SortedSet<String> sealed,
     SortedSet<String> broadcast,
-    SortedSet<String> logged) {
+    SortedSet<String> logged,
+    Links links) {
   /** The end of the name of {@link #paused}. */
   public static final String PAUSED = "::'paused";
 
@@ -41,6 +43,7 @@ public record Gate(
 
   private static final String APPLIED = "::'applied";
 
+  private static final String FEEDBACK = "::'feedback";
   private static final String END = "::'batch";
   private static final String TAKEN = "::'taken";
   private static final String RELEASED = "::'released";
@@ -63,10 +66,27 @@ public record Gate(
      */
     KEYED,
     /**
-     * Like {@link #KEYED}, but a step with a batch commits atomically in the upstream node and the
-     * partitions that get its rows, and all its messages wait for that commit.
+     * Like {@link #KEYED}, but a step that cannot be pushed commits atomically in the upstream node
+     * and the partitions, and all its messages wait for that commit.
      */
     JOINT
+  }
+
+  /**
+   * The links of a joint gate (docs/internals/joint-steps.md).
+   *
+   * @param up the channels from the partitions to the coordinator
+   * @param pushed the events among the gate's channels that need no joint step
+   * @param guarded the relations of the partitions that a pushed step must not change
+   */
+  public record Links(SortedSet<String> up, SortedSet<String> pushed, SortedSet<String> guarded) {
+    public static final Links NONE = new Links(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+
+    public Links {
+      up = Collections.unmodifiableSortedSet(new TreeSet<>(up));
+      pushed = Collections.unmodifiableSortedSet(new TreeSet<>(pushed));
+      guarded = Collections.unmodifiableSortedSet(new TreeSet<>(guarded));
+    }
   }
 
   public Gate {
@@ -78,17 +98,50 @@ public record Gate(
 
   /** A gate that seals nothing. */
   public Gate(String from, String to, SortedSet<String> channels, Delivery delivery) {
-    this(from, to, channels, delivery, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    this(
+        from,
+        to,
+        channels,
+        delivery,
+        new TreeSet<>(),
+        new TreeSet<>(),
+        new TreeSet<>(),
+        Links.NONE);
   }
 
   /** The gate, with sealed channels. */
   public Gate sealing(SortedSet<String> names) {
-    return new Gate(from, to, channels, delivery, names, broadcast, logged);
+    return new Gate(from, to, channels, delivery, names, broadcast, logged, links);
   }
 
   /** Returns this keyed gate with other broadcast and logged channels. */
   public Gate with(SortedSet<String> toAll, SortedSet<String> toWal) {
-    return new Gate(from, to, channels, delivery, sealed, toAll, toWal);
+    return new Gate(from, to, channels, delivery, sealed, toAll, toWal, links);
+  }
+
+  /** Returns this joint gate with other links. */
+  public Gate with(Links others) {
+    return new Gate(from, to, channels, delivery, sealed, broadcast, logged, others);
+  }
+
+  /** The channels whose changes the upstream node can commit before they are applied. */
+  public SortedSet<String> pushed() {
+    return isJoint() ? links.pushed() : channels;
+  }
+
+  /** Whether the upstream node reads rows of the partitions. */
+  public boolean hasLinksUp() {
+    return !links.up().isEmpty();
+  }
+
+  /** Whether only joint steps change the rows of a channel. */
+  public boolean isJointLink(String channel) {
+    return isJoint() && carries(channel) && !links.pushed().contains(channel);
+  }
+
+  /** Whether a channel passes the gate in either direction. */
+  public boolean carries(String channel) {
+    return channels.contains(channel) || links.up().contains(channel);
   }
 
   /** Whether rows go to the partitions of their keys, as at a keyed and at a joint gate. */
@@ -116,8 +169,12 @@ public record Gate(
    * but the last have {@code more} set.
    */
   public Relation stream() {
+    return chunked("::'stream");
+  }
+
+  private Relation chunked(String name) {
     return signal(
-        "::'stream",
+        name,
         List.of(
             integer("kind"),
             integer("number"),
@@ -125,9 +182,11 @@ public record Gate(
             new Relation.Column("chunk", Type.Basic.BYTES)));
   }
 
-  /** Carries a partition's acknowledgements and barrier requests to the upstream node. */
+  /** Carries a partition's messages to the upstream node. Only a joint gate's have chunks. */
   public Relation feedback() {
-    return signal("::'feedback", List.of(integer("kind"), integer("number")));
+    return isJoint()
+        ? chunked(FEEDBACK)
+        : signal(FEEDBACK, List.of(integer("kind"), integer("number")));
   }
 
   /** Tells the downstream nodes that an upstream node has paused for a copy, or has resumed. */
@@ -148,8 +207,8 @@ public record Gate(
 
   /**
    * The number of the last logged batch that a partition has applied, if any. The upstream node
-   * stores the last that it has deleted from its outbox. At a joint gate, it numbers the committed
-   * steps that have changed durable rows of the partition.
+   * stores the last that it has deleted from its outbox. A joint step that changes durable rows of
+   * the partition also takes a number.
    */
   public Relation applied() {
     return stored(APPLIED, List.of(integer("partition"), integer("number")));

@@ -180,7 +180,9 @@ public record Placement(
   /** Whether the partitions behind a gate take their own arrivals only after a barrier. */
   public boolean hasBarriers(Gate gate) {
     return gate.isJoint()
-        ? readsElapsed(part(gate.from())) || readsElapsed(part(gate.to()))
+        ? !gate.pushed().isEmpty()
+            || readsElapsed(part(gate.from()))
+            || readsElapsed(part(gate.to()))
         : gate.isKeyed();
   }
 

@@ -2,12 +2,14 @@ package dev.dedalus.cost;
 
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.KeptRelations;
+import dev.dedalus.placement.LinkLevels;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.simulation.network.Cardinalities;
+import java.util.TreeMap;
 
 /**
- * How often one logical node takes a joint step, at most, and for how long its partitions then wait
- * (docs/internals/planner.md#cost-of-gates). Each crossing row of the busiest channel counts as a
- * step.
+ * How often one logical node takes a joint step, and for how long its partitions then wait
+ * (docs/internals/planner.md#cost-of-gates).
  *
  * @param perSecond the steps of periodic timers, whatever the load
  */
@@ -16,6 +18,10 @@ public record JointSteps(double perRequest, double perSecond, double pauseMicros
   private static final int FSYNCS = 3;
 
   private static final int HOPS = 2;
+
+  /** The ticks of a typical step. With links up, each of their levels takes a round trip. */
+  private static final int TICKS = 3;
+
   private static final double PAUSED_SHARE_MAX = 0.9;
 
   /** Estimates the joint steps at a gate, which has none unless it is a joint gate. */
@@ -25,17 +31,19 @@ public record JointSteps(double perRequest, double perSecond, double pauseMicros
     }
     Measurement measured = loads.measured();
     PartLoad coordinator = loads.part(gate.from());
-    double perRequest = 0;
-    double perSecond = 0;
-    for (String channel : gate.channels()) {
-      perRequest = Math.max(perRequest, measured.messages(gate.from(), channel));
-      perSecond = Math.max(perSecond, measured.messagesPerSecond(gate.from(), channel));
-    }
+    double perRequest =
+        measured
+            .derived()
+            .getOrDefault(gate.from(), new TreeMap<>())
+            .getOrDefault(Cardinalities.JOINT_STEP, 0.0);
+    double perSecond = measured.derivedPerSecond(gate.from(), Cardinalities.JOINT_STEP);
+    int rounds =
+        gate.hasLinksUp() ? TICKS * LinkLevels.of(placement, gate).orElseThrow().count() : 0;
     boolean hasWal = KeptRelations.hasWal(placement, placement.part(gate.from()));
     return new JointSteps(
         perRequest * coordinator.busiestPart(),
         perSecond / coordinator.instances(),
-        HOPS * Waits.HOP_MICROS + (hasWal ? FSYNCS * Waits.FSYNC_MICROS : 0));
+        (1 + rounds) * HOPS * Waits.HOP_MICROS + (hasWal ? FSYNCS * Waits.FSYNC_MICROS : 0));
   }
 
   /** Returns the share of their time that the partitions wait for the steps of timers. */

@@ -161,16 +161,13 @@ public final class Meter {
   /** The rows that a node before a logged gate writes to its WAL. */
   private long outboxRows(PhysicalNode node, Cardinalities.NodeCounts nodeCounts) {
     return placement.gateAt(node.part()).stream()
-        .flatMap(gate -> gate.logged().stream())
+        .flatMap(gate -> gate.logged().stream().filter(gate.pushed()::contains))
         .mapToLong(channel -> nodeCounts.sent().getOrDefault(channel, 0L))
         .sum();
   }
 
   private boolean isGated(PhysicalNode node, Relation relation) {
-    return placement
-        .gateAt(node.part())
-        .filter(gate -> gate.channels().contains(relation.name()))
-        .isPresent();
+    return placement.gateAt(node.part()).filter(gate -> gate.carries(relation.name())).isPresent();
   }
 
   /** Returns the work for rows that stay on the node, and for function calls. */

@@ -40,16 +40,24 @@ final class BatchTermination {
   private BatchTermination(Placement placement, GateDataflow flow) {
     this.placement = placement;
     this.flow = flow;
-    this.rules = flow.reached().stream().filter(FirstStepRules::derives).toList();
+    this.rules =
+        flow.reached().stream()
+            .filter(rule -> FirstStepRules.derives(rule) && !flow.isGuarded(head(rule)))
+            .toList();
   }
 
-  static Optional<Violation> check(Placement placement, GateDataflow flow) {
+  /** Finds a rule whose evaluation could fail. */
+  static Optional<Violation> checkRules(Placement placement, GateDataflow flow) {
     BatchTermination check = new BatchTermination(placement, flow);
     return first(flow.reached(), check::callsCustomFunction, "calls a custom function")
         .or(() ->
-            first(flow.reached(), ConstantRanges::hasOther, "has a range that may be too large"))
-        .or(check::computingCycle)
-        .or(check::oscillation);
+            first(flow.reached(), ConstantRanges::hasOther, "has a range that may be too large"));
+  }
+
+  /** Finds a rule whose head could change for ever. */
+  static Optional<Violation> checkCycles(Placement placement, GateDataflow flow) {
+    BatchTermination check = new BatchTermination(placement, flow);
+    return check.computingCycle().or(check::oscillation);
   }
 
   private static Optional<Violation> first(

@@ -230,14 +230,15 @@ public record CommonBody(List<Relation.Column> columns, SequencedMap<CheckedRule
       }
       return List.copyOf(variables.values());
     }
+  }
 
-    private static void typed(Term term, Type type, Map<String, Relation.Column> variables) {
-      if (term instanceof Term.Variable variable) {
-        variables.putIfAbsent(variable.name(), new Relation.Column(variable.name(), type));
-      } else if (term instanceof Term.Tuple tuple && type instanceof Type.Tuple(var elements)) {
-        for (int i = 0; i < elements.size(); i++) {
-          typed(tuple.elements().get(i), elements.get(i), variables);
-        }
+  /** Adds the variables of a pattern with their types, unless they are known. */
+  public static void typed(Term term, Type type, Map<String, Relation.Column> variables) {
+    if (term instanceof Term.Variable variable) {
+      variables.putIfAbsent(variable.name(), new Relation.Column(variable.name(), type));
+    } else if (term instanceof Term.Tuple tuple && type instanceof Type.Tuple(var elements)) {
+      for (int i = 0; i < elements.size(); i++) {
+        typed(tuple.elements().get(i), elements.get(i), variables);
       }
     }
   }

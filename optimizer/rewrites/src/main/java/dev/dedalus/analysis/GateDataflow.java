@@ -7,12 +7,14 @@ import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.StandingRelations;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
-import java.util.ArrayList;
+import dev.dedalus.syntax.Span;
+import dev.dedalus.syntax.Term;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +33,8 @@ public final class GateDataflow {
   private final Placement placement;
   private final Part downstream;
   private final Set<String> durable;
-  private final Set<String> events = new HashSet<>();
+  private final Gate gate;
+  private final Set<String> tables;
   private final Set<String> standing;
   private final List<CheckedRule> unguarded;
   private final List<CheckedRule> cone;
@@ -38,22 +42,19 @@ public final class GateDataflow {
 
   private GateDataflow(Placement placement, Gate gate) {
     this.placement = placement;
+    this.gate = gate;
     this.downstream = placement.part(gate.to());
     this.durable = Set.copyOf(KeptRelations.durable(placement, downstream));
-    Part upstream = placement.part(gate.from());
-    Set<String> forwarded = standing(upstream, Set.of());
-    for (CheckedRule rule : upstream.rules()) {
-      if (gate.channels().contains(head(rule))
-          && !forwarded.containsAll(rule.positiveRelations())) {
-        events.add(head(rule));
-      }
-    }
-    Set<String> tables = new HashSet<>(gate.channels());
-    tables.removeAll(events);
-    this.standing = standing(downstream, tables);
+    StandingRelations relations =
+        StandingRelations.of(
+            placement,
+            gate,
+            placement.readsClock(downstream) && gate.isJoint() ? Set.of(Relation.CLOCK) : Set.of());
+    this.tables = relations.tables();
+    this.standing = relations.downstream();
     this.unguarded = findUnguarded();
-    this.cone = findCone();
-    this.reached = findReached(gate.channels());
+    this.cone = coneOf(replayed());
+    this.reached = findReached();
   }
 
   /** Analyzes the parts at a gate. */
@@ -61,32 +62,9 @@ public final class GateDataflow {
     return new GateDataflow(placement, gate);
   }
 
-  /** The relations that can have rows while a part is quiet, including the EDB and the inputs. */
-  private Set<String> standing(Part part, Set<String> inputs) {
-    EdbRelations edb = EdbRelations.of(placement, part);
-    Set<String> given = new HashSet<>(inputs);
-    part.rules().stream()
-        .flatMap(rule -> rule.positiveRelations().stream())
-        .filter(name -> edb.isConstant(name) || hasKind(name, Relation.Kind.SIGNAL))
-        .forEach(given::add);
-    List<CheckedRule> rules = new ArrayList<>(part.rules());
-    rules.removeIf(rule -> !derives(rule) || isNew(head(rule)));
-    Set<String> names = new HashSet<>();
-    do {
-      names.clear();
-      names.addAll(given);
-      rules.forEach(rule -> names.add(head(rule)));
-    } while (rules.removeIf(rule -> !names.containsAll(rule.positiveRelations())));
-    return names;
-  }
-
-  private static boolean isNew(String relation) {
-    return relation.equals(GeneratedNames.firstRows(GeneratedNames.shown(relation)));
-  }
-
   private List<CheckedRule> findUnguarded() {
     Set<String> populated = new HashSet<>(standing);
-    populated.addAll(events);
+    populated.addAll(gate.pushed());
     populated.addAll(durable);
     return closure(
         downstream.rules(),
@@ -95,20 +73,36 @@ public final class GateDataflow {
         FirstStepRules::derives);
   }
 
-  private List<CheckedRule> findReached(Set<String> channels) {
-    Set<String> changed = new HashSet<>(channels);
+  private List<CheckedRule> findReached() {
+    Set<String> changed = new HashSet<>(gate.pushed());
+    changed.removeIf(this::isGuarded);
     // The step of a batch also drops the rows that it may forget, and then continues.
     return closure(
         unguarded,
         changed,
         rule -> changed.stream().anyMatch(rule::reads),
-        rule -> derives(rule) || rule.rule().kind() == Rule.Kind.FORGET);
+        rule ->
+            (derives(rule) || rule.rule().kind() == Rule.Kind.FORGET) && !isGuarded(head(rule)));
+  }
+
+  /** Whether the escape test keeps pushed steps from changing a relation. */
+  boolean isGuarded(String relation) {
+    return gate.links().guarded().contains(relation);
+  }
+
+  /** The durable relations that a replay derives. */
+  Set<String> replayed() {
+    return durable.stream().filter(name -> !isGuarded(name)).collect(Collectors.toSet());
+  }
+
+  boolean isDurable(String relation) {
+    return durable.contains(relation);
   }
 
   /**
    * Adds the heads that the selected rules write to some names, until that selects no more rules.
    */
-  private static List<CheckedRule> closure(
+  static List<CheckedRule> closure(
       List<CheckedRule> rules,
       Set<String> names,
       Predicate<CheckedRule> isSelected,
@@ -120,8 +114,8 @@ public final class GateDataflow {
     return selected;
   }
 
-  private List<CheckedRule> findCone() {
-    Set<String> needed = new HashSet<>(durable);
+  List<CheckedRule> coneOf(Set<String> relations) {
+    Set<String> needed = new HashSet<>(relations);
     List<CheckedRule> rules;
     do {
       rules =
@@ -143,7 +137,7 @@ public final class GateDataflow {
 
   /** Whether a relation is a channel of the gate that is empty while the upstream part is quiet. */
   public boolean isEvent(String relation) {
-    return events.contains(relation);
+    return gate.channels().contains(relation) && !tables.contains(relation);
   }
 
   /** Whether a crash can change the rows with which a relation begins a step. */
@@ -159,9 +153,12 @@ public final class GateDataflow {
         .anyMatch(rule -> rule.rule().kind() == Rule.Kind.NEXT && head(rule).equals(relation));
   }
 
-  /** The events on which durable rows depend. */
+  /** The events on which durable rows depend, and the tables that a replay of those reads. */
   public SortedSet<String> loggedChannels() {
-    return reads(cone).filter(events::contains).collect(Collectors.toCollection(TreeSet::new));
+    boolean hasEvents = reads(cone).anyMatch(this::isEvent);
+    return reads(cone)
+        .filter(name -> isEvent(name) || (hasEvents && gate.isJoint() && tables.contains(name)))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   List<CheckedRule> unguarded() {
@@ -178,23 +175,38 @@ public final class GateDataflow {
 
   /**
    * Returns the placement in which the downstream part replays logged batches. That part has only
-   * the cone, and the guarded {@code :+} rules of durable relations, which give it the same WAL.
+   * the cone, and enough {@code :+} rules for the same WAL. It retains the rows of durable
+   * relations that are not replayed.
    */
   public Placement forReplay() {
     Set<String> ids = cone.stream().map(CheckedRule::id).collect(Collectors.toSet());
+    Set<String> replayed = replayed();
     EdbRelations edb = EdbRelations.of(placement, downstream);
-    Part replaying =
-        downstream.withRules(
-            downstream.rules().stream()
-                .filter(rule ->
-                    ids.contains(rule.id())
-                        || edb.isEdbRule(rule)
-                        || (rule.rule().kind() == Rule.Kind.NEXT && durable.contains(head(rule))))
-                .toList());
+    Stream<CheckedRule> rules =
+        downstream.rules().stream()
+            .filter(rule ->
+                ids.contains(rule.id())
+                    || edb.isEdbRule(rule)
+                    || (rule.rule().kind() == Rule.Kind.NEXT && replayed.contains(head(rule))));
+    Stream<CheckedRule> retaining =
+        durable.stream().filter(this::isGuarded).sorted().map(this::retention);
+    Part replaying = downstream.withRules(Stream.concat(rules, retaining).toList());
     return placement.with(
         placement.generated(),
         placement.parts().stream()
             .map(part -> part.name().equals(replaying.name()) ? replaying : part)
             .toList());
+  }
+
+  private CheckedRule retention(String table) {
+    List<Term> columns =
+        IntStream.range(0, placement.relation(downstream.component(), table).orElseThrow().arity())
+            .<Term>mapToObj(column -> new Term.Variable("x" + column, Span.NONE))
+            .toList();
+    BodyItem.Literal row = BodyItem.Literal.of(table, columns, Span.NONE);
+    return new CheckedRule(
+        "replay " + table,
+        new Rule(Rule.Kind.NEXT, Rule.Head.of(row), List.of(row), Span.NONE),
+        false);
   }
 }

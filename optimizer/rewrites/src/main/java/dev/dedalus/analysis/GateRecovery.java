@@ -8,7 +8,11 @@ import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Span;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -44,11 +48,66 @@ public final class GateRecovery {
     }
     GateRecovery recovery = new GateRecovery(placement, gate);
     return recovery
-        .coneInput()
+        .coneInput(recovery.flow.cone())
         .or(recovery::repair)
-        .or(() -> BatchTermination.check(placement, recovery.flow))
+        .or(() -> BatchTermination.checkRules(placement, recovery.flow))
+        .or(() -> BatchTermination.checkCycles(placement, recovery.flow))
+        .or(recovery::growth);
+  }
+
+  private Optional<Violation> growth() {
+    return flow.loggedChannels().isEmpty()
+        ? Optional.empty()
+        : BatchGrowth.check(placement, gate, flow);
+  }
+
+  /**
+   * Returns a joint gate with its logged channels, and with enough guarded relations that its
+   * pushed steps satisfy both conditions.
+   */
+  public static Gate guarded(Placement placement, Gate gate) {
+    if (gate.pushed().isEmpty()) {
+      return gate;
+    }
+    GateRecovery recovery = new GateRecovery(placement, gate);
+    SortedSet<String> guarded = new TreeSet<>(gate.links().guarded());
+    return guarded.addAll(recovery.unsafe())
+        ? guarded(placement, gate.with(new Gate.Links(gate.links().up(), gate.pushed(), guarded)))
+        : gate.with(gate.broadcast(), recovery.flow.loggedChannels());
+  }
+
+  /** Returns relations whose guarding removes a violation, or none if there is no violation. */
+  private List<String> unsafe() {
+    List<String> unreplayable =
+        flow.replayed().stream()
+            .filter(table -> coneInput(flow.coneOf(Set.of(table))).isPresent())
+            .toList();
+    if (!unreplayable.isEmpty()) {
+      return unreplayable;
+    }
+    return BatchTermination.checkCycles(placement, flow)
+        .map(cycle -> List.of(FirstStepRules.head(rule(cycle))))
         .or(() ->
-            gate.isLogged() ? BatchGrowth.check(placement, gate, recovery.flow) : Optional.empty());
+            BatchTermination.checkRules(placement, flow)
+                .or(this::growth)
+                .map(costly -> changingInputs(rule(costly))))
+        .orElse(List.of());
+  }
+
+  private CheckedRule rule(Violation violation) {
+    return flow.reached().stream()
+        .filter(rule -> rule.id().equals(violation.rule()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private List<String> changingInputs(CheckedRule rule) {
+    return rule.literals().stream()
+        .map(BodyItem.Literal::relation)
+        .filter(name ->
+            gate.pushed().contains(name)
+                || flow.reached().stream().map(FirstStepRules::head).anyMatch(name::equals))
+        .toList();
   }
 
   /** Whether a part at a gate has durable relations. */
@@ -57,8 +116,8 @@ public final class GateRecovery {
         .anyMatch(part -> !KeptRelations.durable(placement, placement.part(part)).isEmpty());
   }
 
-  private Optional<Violation> coneInput() {
-    for (CheckedRule rule : flow.cone()) {
+  private Optional<Violation> coneInput(List<CheckedRule> cone) {
+    for (CheckedRule rule : cone) {
       for (BodyItem.Literal literal : rule.literals()) {
         Optional<String> fault = fault(literal.relation());
         if (fault.isPresent()) {
@@ -82,9 +141,12 @@ public final class GateRecovery {
           .filter(_ -> !gate.isKeyed());
     }
     if (gate.channels().contains(relation)) {
-      return Optional.of("can have changed upstream when a crash loses a batch");
+      return Optional.of("can have changed upstream when a crash loses a batch")
+          .filter(_ -> !gate.isJoint());
     }
     return flow.isVolatile(relation)
+            || (flow.isGuarded(relation) && flow.isDurable(relation))
+            || flow.hasKind(relation, Relation.Kind.CLOCK)
             || flow.hasKind(relation, Relation.Kind.INCARNATION)
             || flow.hasKind(relation, Relation.Kind.SIGNAL)
         ? Optional.of("a crash changes, so a lost batch could not be repeated")

@@ -1,5 +1,6 @@
 package dev.dedalus.analysis;
 
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Checks that all rules of a part agree on its partition keys, so that the facts that meet in a
@@ -153,14 +155,23 @@ public final class KeyAgreement {
     return Optional.empty();
   }
 
-  /** Only the first reply to a request counts, but only keyed gates rely on that. */
+  /**
+   * Only the first reply to a request counts, but only keyed gates rely on that. A link up unites
+   * equal rows. With such links, one partition can take its arrivals while the others get batches.
+   */
   private boolean mustContainKey(CheckedRule rule) {
     String message = rule.rule().head().relation();
+    Optional<Gate> gate = placement.keyedGateTo(part.name());
+    Stream<CheckedRule> senders =
+        gate.filter(Gate::hasLinksUp).isPresent()
+            ? part.rules().stream().filter(other -> other.rule().head().relation().equals(message))
+            : Stream.of(rule);
     return rule.rule().kind() == Rule.Kind.SEND
-        && arrivalFree.isDerivable(rule)
-        && (placement.keyedGateTo(part.name()).isEmpty()
-            || placement.program().requests().stream()
-                .noneMatch(request -> request.replies().contains(message)));
+        && senders.anyMatch(arrivalFree::isDerivable)
+        && (gate.isEmpty()
+            || (!gate.get().carries(message)
+                && placement.program().requests().stream()
+                    .noneMatch(request -> request.replies().contains(message))));
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import java.util.List;
@@ -23,11 +24,11 @@ import java.util.function.Predicate;
  *
  * Such rows follow from the arrivals of one partition's step, and lead only to its messages.
  */
-final class KeylessEvents {
+public final class KeylessEvents {
   private KeylessEvents() {}
 
   /** Returns the largest set of keyless events among some relations. */
-  static Set<String> of(
+  public static Set<String> of(
       Placement placement, Part part, EdbRelations edb, Predicate<String> isCandidate) {
     Optional<Gate> gate = placement.gateAt(part.name());
     if (gate.isPresent() && placement.keyedGateTo(part.name()).isEmpty()) {
@@ -58,7 +59,11 @@ final class KeylessEvents {
         .filter(rule -> rule.rule().kind() == Rule.Kind.NOW)
         .forEach(rule -> events.add(head(rule)));
     Predicate<String> isOwn =
-        name -> events.contains(name) || (edb.isArrival(name) && !throughGate.contains(name));
+        name ->
+            events.contains(name)
+                || (edb.isArrival(name)
+                    && !throughGate.contains(name)
+                    && !name.equals(Relation.CLOCK));
     int before;
     do {
       before = events.size();

@@ -115,15 +115,24 @@ final class DerivedPlan {
       if (gate.delivery() != Gate.Delivery.ORDERED) {
         json.put("delivery", gate.delivery().name().toLowerCase(Locale.ROOT));
       }
-      if (!gate.broadcast().isEmpty()) {
-        json.set("broadcast", texts(gate.broadcast()));
-      }
-      if (gate.isLogged()) {
-        json.set("logged", texts(gate.logged()));
-      }
-      if (!gate.sealed().isEmpty()) {
-        json.set("sealed", texts(gate.sealed()));
-      }
+      Map.of(
+              "broadcast",
+              gate.broadcast(),
+              "logged",
+              gate.logged(),
+              "sealed",
+              gate.sealed(),
+              "up",
+              gate.links().up(),
+              "pushed",
+              gate.links().pushed(),
+              "guarded",
+              gate.links().guarded())
+          .forEach((field, names) -> {
+            if (!names.isEmpty()) {
+              json.set(field, texts(names));
+            }
+          });
       gates.add(json);
     }
     return gates;
@@ -243,6 +252,11 @@ final class DerivedPlan {
     if (!step.keys().isEmpty()) {
       ObjectNode keys = json.putObject("keys");
       step.keys().forEach((name, columns) -> keys.set(name, texts(columns)));
+    }
+    for (String list : StatedStep.LINKS) {
+      if (!step.linked(list).isEmpty()) {
+        json.set(list, texts(step.linked(list)));
+      }
     }
     if (step.partitions() != 1) {
       json.put("partitions", step.partitions());

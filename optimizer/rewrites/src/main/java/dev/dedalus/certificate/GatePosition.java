@@ -35,7 +35,8 @@ final class GatePosition {
       return new PartView(placement, part, gate.channels());
     }
     Optional<Gate> keyed = placement.keyedGateTo(part.name());
-    if (keyed.isPresent() && BEHIND_KEYED.contains(step.rewrite())) {
+    if (keyed.isPresent()
+        && (keyed.get().hasLinksUp() ? Set.of(BEFORE) : BEHIND_KEYED).contains(step.rewrite())) {
       Set<String> keyless = new TreeSet<>(keyed.get().broadcast());
       if (keyed.get().isJoint() && placement.readsClock(part)) {
         keyless.add(Relation.CLOCK);

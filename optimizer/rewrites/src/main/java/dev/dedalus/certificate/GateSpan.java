@@ -36,12 +36,24 @@ record GateSpan(
   static GateSpan of(
       PartView view, StatedStep step, String into, Set<String> arriving, Set<String> derived)
       throws UnprovenException {
+    return of(view, step, into, arriving, derived, 0);
+  }
+
+  /** The same, for a step that has already generated a number of rules. */
+  static GateSpan of(
+      PartView view,
+      StatedStep step,
+      String into,
+      Set<String> arriving,
+      Set<String> derived,
+      int generated)
+      throws UnprovenException {
     GateSpan span =
         new GateSpan(new TreeMap<>(), new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
     Set<String> names = new TreeSet<>(arriving);
     names.addAll(derived);
     String prefix = "s" + step.number() + ".";
-    int count = 0;
+    int count = generated;
     for (String name : names) {
       Relation relation =
           view.relation(name)

@@ -5,6 +5,7 @@ import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Part;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
@@ -90,7 +91,13 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
 
   private static Set<String> moving(PartView view, StatedStep step) throws UnprovenException {
     Set<String> moving = new TreeSet<>(step.rules());
-    List<CheckedRule> movable = view.rules().stream().filter(rule -> !rule.implied()).toList();
+    List<CheckedRule> movable =
+        view.rules().stream()
+            .filter(rule ->
+                !rule.implied()
+                    || (step.rewrite().equals(AsymmetricCheck.JOINT)
+                        && rule.rule().head().relation().endsWith(GeneratedNames.ROWS)))
+            .toList();
     for (String id : moving) {
       if (movable.stream().noneMatch(rule -> rule.id().equals(id))) {
         throw UnprovenException.of(

@@ -117,7 +117,9 @@ final class KeyCheck implements StepCheck {
       if (!local.contains(head) && !keyless.contains(head)) {
         key.requireHeadAgreement();
       }
-      if (rule.rule().kind() == Rule.Kind.SEND && facts.mayFire(rule) && !mayRepeat(view, rule)) {
+      if (rule.rule().kind() == Rule.Kind.SEND
+          && isSentWithoutArrival(view, facts, rule)
+          && !mayRepeat(view, rule)) {
         key.requireSameColumns(key);
         starting.add(key);
       }
@@ -144,10 +146,26 @@ final class KeyCheck implements StepCheck {
         evidence);
   }
 
-  /** Behind a keyed gate, several partitions may send the same reply to a request. */
+  /** With links up, a step can have one partition's arrivals, and batches for the others. */
+  private static boolean isSentWithoutArrival(
+      PartView view, StartingFacts facts, CheckedRule rule) {
+    boolean mixes =
+        view.placement().keyedGateTo(view.part().name()).filter(Gate::hasLinksUp).isPresent();
+    String message = rule.rule().head().relation();
+    return facts.mayFire(rule)
+        || (mixes
+            && view.rules().stream()
+                .anyMatch(other ->
+                    other.rule().head().relation().equals(message) && facts.mayFire(other)));
+  }
+
+  /** Behind a keyed gate, several partitions may send the same reply, or the same row of a link. */
   private static boolean mayRepeat(PartView view, CheckedRule rule) {
-    return view.placement().keyedGateTo(view.part().name()).isPresent()
-        && view.answersRequest(rule.rule().head().relation());
+    String message = rule.rule().head().relation();
+    return view.placement()
+        .keyedGateTo(view.part().name())
+        .filter(gate -> view.answersRequest(message) || gate.carries(message))
+        .isPresent();
   }
 
   private SortedMap<String, Key> keys(PartView view, StatedStep step) throws UnprovenException {

@@ -77,9 +77,20 @@ record StatedPlan(
               lists(step.path("keys")),
               count(step, "partitions"),
               count(step, "shards"),
+              links(step),
               lists(step.path("evidence"))));
     }
     return steps;
+  }
+
+  private static Map<String, List<String>> links(JsonNode step) throws UnprovenException {
+    Map<String, List<String>> links = new TreeMap<>();
+    for (String list : StatedStep.LINKS) {
+      if (step.has(list)) {
+        links.put(list, texts(step.path(list)));
+      }
+    }
+    return links;
   }
 
   private static int count(JsonNode step, String field) throws UnprovenException {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Prints a rewritten program. The text uses the language with one further clause, {@code part b of
@@ -95,6 +96,12 @@ public final class PlanText {
     return empty.substring(0, empty.length() - EMPTY_BODY.length());
   }
 
+  private void clause(String verb, Set<String> channels) {
+    if (!channels.isEmpty()) {
+      out.append(", which ").append(verb).append(' ').append(String.join(", ", channels));
+    }
+  }
+
   private void body(Declaration.Component component, Part part) {
     out.append(partitions(part)).append(" {\n");
     for (Gate gate : placement.gates()) {
@@ -109,15 +116,11 @@ public final class PlanText {
             };
         out.append("  ").append(kind).append(" from ").append(gate.from());
         out.append(channels.isEmpty() ? "" : ": ").append(channels);
-        if (!gate.sealed().isEmpty()) {
-          out.append(", which seals ").append(String.join(", ", gate.sealed()));
-        }
-        if (!gate.broadcast().isEmpty()) {
-          out.append(", which broadcasts ").append(String.join(", ", gate.broadcast()));
-        }
-        if (gate.isLogged()) {
-          out.append(", which logs ").append(String.join(", ", gate.logged()));
-        }
+        clause("seals", gate.sealed());
+        clause("broadcasts", gate.broadcast());
+        clause("pushes", gate.links().pushed());
+        clause("logs", gate.logged());
+        clause("gathers", gate.links().up());
         out.append(";\n");
       }
     }

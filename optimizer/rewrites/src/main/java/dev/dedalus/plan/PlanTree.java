@@ -162,15 +162,12 @@ final class PlanTree {
       if (gate.delivery() != Gate.Delivery.ORDERED) {
         entry.put("delivery", gate.delivery().name().toLowerCase(Locale.ROOT));
       }
-      if (!gate.broadcast().isEmpty()) {
-        StepTree.texts(entry.putArray("broadcast"), List.copyOf(gate.broadcast()));
-      }
-      if (gate.isLogged()) {
-        StepTree.texts(entry.putArray("logged"), List.copyOf(gate.logged()));
-      }
-      if (!gate.sealed().isEmpty()) {
-        StepTree.texts(entry.putArray("sealed"), List.copyOf(gate.sealed()));
-      }
+      StepTree.textsIfAny(entry, "broadcast", gate.broadcast());
+      StepTree.textsIfAny(entry, "logged", gate.logged());
+      StepTree.textsIfAny(entry, "sealed", gate.sealed());
+      StepTree.textsIfAny(entry, "up", gate.links().up());
+      StepTree.textsIfAny(entry, "pushed", gate.links().pushed());
+      StepTree.textsIfAny(entry, "guarded", gate.links().guarded());
     }
     return json;
   }

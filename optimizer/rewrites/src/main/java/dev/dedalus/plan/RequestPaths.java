@@ -67,7 +67,7 @@ public final class RequestPaths {
     RequestPaths paths = new RequestPaths(placement);
     Map<Integer, Integer> added = new HashMap<>();
     placement.gates().stream()
-        .flatMap(gate -> gate.logged().stream())
+        .flatMap(gate -> gate.logged().stream().filter(gate.pushed()::contains))
         .forEach(channel -> added.put(paths.numbers.getOrDefault(channel, -1), 1));
     return paths.longest(added);
   }
@@ -110,6 +110,9 @@ public final class RequestPaths {
     Map<Integer, Integer> added = new HashMap<>();
     GeneratedChannels.of(placement).stream()
         .filter(channel -> !replacesOne(channel))
+        // Requests wait for joint steps only rarely.
+        .filter(channel ->
+            placement.gates().stream().noneMatch(gate -> gate.isJointLink(channel.name())))
         .forEach(channel -> added.put(numbers.getOrDefault(channel.name(), -1), 1));
     Routes.of(placement).stream()
         .filter(route -> route.waitsForBarrier(placement))

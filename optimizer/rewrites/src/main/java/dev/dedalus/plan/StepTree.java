@@ -8,6 +8,7 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.rewrite.Evidence;
 import dev.dedalus.rewrite.ShardingRewrite;
 import dev.dedalus.rewrite.Step;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +18,18 @@ import java.util.TreeMap;
 /** Converts steps to and from JSON trees. Empty fields are omitted. */
 final class StepTree {
   private static final List<String> FIELDS =
-      List.of("rewrite", "component", "rules", "into", "keys", "partitions", "shards", "evidence");
+      List.of(
+          "rewrite",
+          "component",
+          "rules",
+          "into",
+          "keys",
+          "divided",
+          "pushed",
+          "routed",
+          "partitions",
+          "shards",
+          "evidence");
 
   private StepTree() {}
 
@@ -27,13 +39,14 @@ final class StepTree {
     if (!step.component().isEmpty()) {
       json.put("component", step.component());
     }
-    if (!step.rules().isEmpty()) {
-      texts(json.putArray("rules"), step.rules());
-    }
+    textsIfAny(json, "rules", step.rules());
     step.into().ifPresent(into -> json.put("into", into));
     if (!step.keys().isEmpty()) {
       lists(json.putObject("keys"), step.keys());
     }
+    textsIfAny(json, "divided", step.links().divided());
+    textsIfAny(json, "pushed", step.links().pushed());
+    textsIfAny(json, "routed", step.links().routed());
     if (step.partitions() != 1) {
       json.put("partitions", step.partitions());
     }
@@ -57,10 +70,20 @@ final class StepTree {
     texts.forEach(json::add);
   }
 
+  static void textsIfAny(ObjectNode json, String field, Collection<String> texts) {
+    if (!texts.isEmpty()) {
+      texts(json.putArray(field), List.copyOf(texts));
+    }
+  }
+
+  private static List<String> textsOf(JsonCursor place, String field) throws PlanFormatException {
+    Optional<JsonCursor> list = place.optional(field);
+    return list.isPresent() ? list.get().texts() : List.of();
+  }
+
   /** Reads a step, and ignores any evidence in it. */
   static Step read(JsonCursor place) throws PlanFormatException {
     place.object(FIELDS);
-    Optional<JsonCursor> rules = place.optional("rules");
     Optional<JsonCursor> into = place.optional("into");
     Optional<JsonCursor> partitions = place.optional("partitions");
     String rewrite = place.field("rewrite").text();
@@ -70,11 +93,13 @@ final class StepTree {
     return new Step(
         rewrite,
         isSharding && place.optional("component").isEmpty() ? "" : place.field("component").text(),
-        rules.isPresent() ? rules.get().texts() : List.of(),
+        textsOf(place, "rules"),
         into.isPresent() ? Optional.of(into.get().text()) : Optional.empty(),
         keys(place.optional("keys")),
         partitions.isPresent() ? partitions.get().integer(1, CanonicalBytes.SLOTS) : 1,
-        shards.isPresent() ? shards.get().integer(1, Shard.COUNT_MAX) : 1);
+        shards.isPresent() ? shards.get().integer(1, Shard.COUNT_MAX) : 1,
+        new Step.Links(
+            textsOf(place, "divided"), textsOf(place, "pushed"), textsOf(place, "routed")));
   }
 
   private static SortedMap<String, List<String>> keys(Optional<JsonCursor> place)

@@ -145,7 +145,7 @@ final class AsymmetricDecoupling implements Rewrite.GatedDecoupling {
         placement,
         split,
         step,
-        number,
+        new GeneratedRules(number),
         split.part().name(),
         split.shared(),
         split.returned(),

@@ -26,7 +26,7 @@ final class GatedParts {
   /**
    * Returns the placement after a step.
    *
-   * @param number the number of the step
+   * @param rules numbers the generated rules of the step
    * @param behind the name of the part behind the gate, which is the new part or the original part
    * @param arrivals the arrivals that pass the gate
    * @param derived the derived relations that pass the gate
@@ -35,7 +35,7 @@ final class GatedParts {
       Placement placement,
       Split split,
       Step step,
-      int number,
+      GeneratedRules rules,
       String behind,
       Set<String> arrivals,
       Set<String> derived,
@@ -47,7 +47,6 @@ final class GatedParts {
     SortedSet<String> channels = new TreeSet<>();
     List<CheckedRule> sending = new ArrayList<>();
     List<CheckedRule> receiving = new ArrayList<>();
-    GeneratedRules rules = new GeneratedRules(number);
     SortedSet<String> names = new TreeSet<>(arrivals);
     names.addAll(derived);
     for (String name : names) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** The rules that one step adds, {@code sK.1}, {@code sK.2} and so on. */
 final class GeneratedRules {
@@ -67,10 +68,15 @@ final class GeneratedRules {
    * A copy of a rule that reads {@code prefix::relation} instead of each of the given relations.
    */
   static CheckedRule reading(CheckedRule rule, Set<String> relations, String prefix) {
-    return rule.changed(rule.id(), form -> reading(form, relations, prefix));
+    return reading(rule, relations, name -> prefix + "::" + name);
   }
 
-  private static Rule reading(Rule rule, Set<String> relations, String prefix) {
+  /** A copy of a rule that reads another relation instead of each of the given ones. */
+  static CheckedRule reading(CheckedRule rule, Set<String> relations, UnaryOperator<String> other) {
+    return rule.changed(rule.id(), form -> reading(form, relations, other));
+  }
+
+  private static Rule reading(Rule rule, Set<String> relations, UnaryOperator<String> other) {
     List<BodyItem> body = new ArrayList<>();
     for (BodyItem item : rule.body()) {
       body.add(
@@ -78,7 +84,7 @@ final class GeneratedRules {
               ? new BodyItem.Literal(
                   read.negated(),
                   read.fresh(),
-                  prefix + "::" + read.relation(),
+                  other.apply(read.relation()),
                   read.arguments(),
                   read.rows(),
                   read.span())
@@ -88,12 +94,15 @@ final class GeneratedRules {
   }
 
   private CheckedRule rule(Rule.Kind kind, Rule.Head head, List<BodyItem> body) {
-    count++;
-    String id = "s" + step + "." + count;
-    return new CheckedRule(id, new Rule(kind, head, body, Span.NONE), false);
+    return numbered(new Rule(kind, head, body, Span.NONE));
   }
 
-  private static List<Term> columns(Relation relation) {
+  /** Gives a rule the next id. */
+  CheckedRule numbered(Rule rule) {
+    return new CheckedRule("s" + step + "." + ++count, rule, false);
+  }
+
+  static List<Term> columns(Relation relation) {
     List<Term> columns = new ArrayList<>();
     for (int i = 1; i <= relation.arity(); i++) {
       columns.add(variable("x" + i));
@@ -101,11 +110,11 @@ final class GeneratedRules {
     return columns;
   }
 
-  private static Term variable(String name) {
+  static Term variable(String name) {
     return new Term.Variable(name, Span.NONE);
   }
 
-  private static BodyItem literal(String relation, List<Term> columns) {
+  static BodyItem.Literal literal(String relation, List<Term> columns) {
     return new BodyItem.Literal(false, false, relation, columns, List.of(), Span.NONE);
   }
 }

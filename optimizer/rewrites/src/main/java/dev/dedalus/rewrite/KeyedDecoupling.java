@@ -8,10 +8,12 @@ import dev.dedalus.analysis.SharedInputs;
 import dev.dedalus.analysis.Violation;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.StandingRelations;
 import dev.dedalus.semantics.Relation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -61,39 +63,47 @@ final class KeyedDecoupling implements Rewrite.GatedDecoupling {
             step,
             "the remaining rules read nothing from the moved rules: use a decoupling without a gate");
       }
-      return evidence(split, step, arrivals(split), Gate.Delivery.KEYED);
+      requireBroadcasts(split, step, arrivals(split));
+      return evidence(split, step);
     } catch (RefusedException refused) {
       return refused.refusal();
     }
   }
 
-  /** Checks what keyed and joint gates both require of the two halves. */
-  static Optional<Violation> halves(Split split) {
+  private static Optional<Violation> halves(Split split) {
     return Independence.dependence(split.moves(), split.stays(), split.edb())
         .or(() -> AsymmetricDecoupling.timerOfBoth(split, periodicTimers(split)))
         .or(() -> SharedMessage.of(split));
   }
 
-  /** Checks the step's keys and the upstream node's use of the clock, and returns the claims. */
-  static Verdict evidence(Split split, Step step, Set<String> inputs, Gate.Delivery delivery)
-      throws RefusedException {
-    requireBroadcasts(split, step, inputs);
+  /** Checks the upstream node's use of the clock, and returns the claims. */
+  private static Verdict evidence(Split split, Step step) {
     // The number only names the generated rules.
-    Placement after = gated(split, step, Integer.MAX_VALUE, inputs, delivery);
+    Placement after = gated(split, step, Integer.MAX_VALUE);
     Gate gate = after.gates().getLast();
     Optional<Violation> clock =
         SharedInputs.checkClock(EdbRelations.of(after, after.part(gate.from())));
-    if (clock.isPresent()) {
-      return GeneratedRuleNames.replace(RefusedException.of(step, clock.get()).refusal(), after);
-    }
-    SequencedMap<String, List<String>> claims = split.claims();
+    return clock.isPresent()
+        ? GeneratedRuleNames.replace(RefusedException.of(step, clock.get()).refusal(), after)
+        : new Evidence(claims(split, split, arrivals(split), gate));
+  }
+
+  /**
+   * Returns the claims of a keyed or joint gate.
+   *
+   * @param written the halves before any rule was generated
+   * @param inputs the relations that pass the gate although no rule derives them
+   */
+  static SequencedMap<String, List<String>> claims(
+      Split written, Split split, Set<String> inputs, Gate gate) {
+    SequencedMap<String, List<String>> claims = written.claims();
     claims.put("shared", List.copyOf(inputs));
     claims.put("forwarded", List.copyOf(split.returned()));
     claims.put("broadcast", List.copyOf(gate.broadcast()));
-    if (!gate.isJoint()) {
+    if (!gate.isJoint() || gate.isLogged()) {
       claims.put("logged", List.copyOf(gate.logged()));
     }
-    return new Evidence(claims);
+    return claims;
   }
 
   static void require(Step step, Optional<Violation> violation) throws RefusedException {
@@ -102,7 +112,7 @@ final class KeyedDecoupling implements Rewrite.GatedDecoupling {
     }
   }
 
-  private static void requireBroadcasts(Split split, Step step, Set<String> inputs)
+  static void requireBroadcasts(Split split, Step step, Set<String> inputs)
       throws RefusedException {
     Set<String> crossing = new TreeSet<>(inputs);
     crossing.addAll(split.returned());
@@ -144,36 +154,48 @@ final class KeyedDecoupling implements Rewrite.GatedDecoupling {
 
   @Override
   public Placement rewrite(Placement placement, Step step, int number) {
-    Split split = Admissible.split(placement, step);
-    return gated(split, step, number, arrivals(split), Gate.Delivery.KEYED);
+    return gated(Admissible.split(placement, step), step, number);
+  }
+
+  private static Placement gated(Split split, Step step, int number) {
+    Placement gated =
+        withGate(split, step, new GeneratedRules(number), arrivals(split), Gate.Delivery.KEYED);
+    Gate gate = gated.gates().getLast();
+    return withLastGate(
+        gated,
+        gate.with(broadcast(gated, gate, step), GateDataflow.of(gated, gate).loggedChannels()));
+  }
+
+  /** Returns the placement with a gate that has only its channels. */
+  static Placement withGate(
+      Split split, Step step, GeneratedRules numbers, Set<String> inputs, Gate.Delivery delivery) {
+    return GatedParts.of(
+        split.placement(),
+        split,
+        step,
+        numbers,
+        split.part().name(),
+        inputs,
+        split.returned(),
+        delivery);
   }
 
   /**
-   * Returns the placement with the gate.
-   *
-   * @param inputs the relations that pass the gate although no rule derives them
+   * The tables of a gate, its channels without columns, and those with an empty key in the step.
    */
-  static Placement gated(
-      Split split, Step step, int number, Set<String> inputs, Gate.Delivery delivery) {
-    Placement gated =
-        GatedParts.of(
-            split.placement(),
-            split,
-            step,
-            number,
-            split.part().name(),
-            inputs,
-            split.returned(),
-            delivery);
-    List<Gate> gates = new ArrayList<>(gated.gates());
-    Gate gate = gates.removeLast();
-    GateDataflow flow = GateDataflow.of(gated, gate);
-    SortedSet<String> broadcast = new TreeSet<>(gate.channels());
-    broadcast.removeIf(channel ->
-        flow.isEvent(channel)
-            && gated.relation(split.part().component(), channel).orElseThrow().arity() > 0);
+  static SortedSet<String> broadcast(Placement gated, Gate gate, Step step) {
+    SortedSet<String> broadcast =
+        new TreeSet<>(StandingRelations.of(gated, gate, Set.of()).tables());
+    gate.channels().stream()
+        .filter(channel -> Objects.requireNonNull(gated.generated().get(channel)).arity() == 0)
+        .forEach(broadcast::add);
     step.keys().keySet().forEach(relation -> broadcast.add(gate.from() + "::" + relation));
-    gates.add(gate.with(broadcast, gate.isJoint() ? new TreeSet<>() : flow.loggedChannels()));
-    return gated.withGates(gates);
+    return broadcast;
+  }
+
+  static Placement withLastGate(Placement placement, Gate gate) {
+    List<Gate> gates = new ArrayList<>(placement.gates());
+    gates.set(gates.size() - 1, gate);
+    return placement.withGates(gates);
   }
 }

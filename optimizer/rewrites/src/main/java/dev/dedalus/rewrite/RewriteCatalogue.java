@@ -84,6 +84,9 @@ public final class RewriteCatalogue {
     if (!isForShards && step.shards() != 1) {
       return wrongStep(step, "only the sharding step takes \"shards\": remove the field");
     }
+    if (!(rewrite.get() instanceof JointDecoupling) && !step.links().equals(Step.Links.NONE)) {
+      return wrongStep(step, "only joint-decoupling takes \"divided\", \"pushed\" and \"routed\"");
+    }
     Optional<Refusal> clock =
         isForShards ? Optional.empty() : ClockReaders.beforeStep(placement, step);
     if (clock.isPresent()) {

@@ -6,6 +6,7 @@ import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import java.util.ArrayList;
@@ -47,8 +48,19 @@ record Split(
    *     name for the new part is invalid or taken
    */
   static Split of(Placement placement, Step step) throws RefusedException {
-    // A coordinator is a single node of the restart group, and may only forward inputs.
-    boolean isCoordinator = step.rewrite().equals(JointDecoupling.NAME);
+    return of(placement, step, false);
+  }
+
+  /**
+   * Like {@link #of(Placement, Step)}, for the coordinator of a joint gate. That is a single node
+   * of the restart group, which may only forward inputs, and may take messages with rows apart.
+   */
+  static Split ofCoordinator(Placement placement, Step step) throws RefusedException {
+    return of(placement, step, true);
+  }
+
+  private static Split of(Placement placement, Step step, boolean isCoordinator)
+      throws RefusedException {
     Part part = WholePart.of(placement, step);
     requireName(placement, step);
     EdbRelations edb = EdbRelations.of(placement, part);
@@ -107,7 +119,8 @@ record Split(
       throws RefusedException {
     Map<String, CheckedRule> written = new HashMap<>();
     for (CheckedRule rule : part.rules()) {
-      if (!rule.implied()) {
+      if (!rule.implied()
+          || (isCoordinator && rule.rule().head().relation().endsWith(GeneratedNames.ROWS))) {
         written.putIfAbsent(rule.id(), rule);
       }
     }

@@ -104,7 +104,7 @@ final class StateMachineDecoupling implements Rewrite.GatedDecoupling {
         placement,
         split,
         step,
-        number,
+        new GeneratedRules(number),
         step.into().orElseThrow(),
         split.redirected(),
         split.forwarded(),

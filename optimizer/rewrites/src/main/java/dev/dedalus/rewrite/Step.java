@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param keys the partition keys of some or all relations. The other keys are inferred.
  * @param partitions the number of partitions afterwards; 1 if the step does not partition
  * @param shards the number of shards that a sharding step creates; 1 for all other steps
+ * @param links the choices that only a joint decoupling has
  */
 public record Step(
     String rewrite,
@@ -24,7 +25,25 @@ public record Step(
     Optional<String> into,
     SortedMap<String, List<String>> keys,
     int partitions,
-    int shards) {
+    int shards,
+    Links links) {
+  /**
+   * How a joint decoupling connects its halves (docs/internals/joint-steps.md#the-rewrite).
+   *
+   * @param divided the ids of the rules whose bodies run in the other half than their heads
+   * @param pushed the events of the coordinator that need no joint step
+   * @param routed the tables of the coordinator whose rows go only to the partitions of their keys
+   */
+  public record Links(List<String> divided, List<String> pushed, List<String> routed) {
+    public static final Links NONE = new Links(List.of(), List.of(), List.of());
+
+    public Links {
+      divided = List.copyOf(divided);
+      pushed = List.copyOf(pushed);
+      routed = List.copyOf(routed);
+    }
+  }
+
   public Step {
     rules = List.copyOf(rules);
     keys = Collections.unmodifiableSortedMap(new TreeMap<>(keys));
@@ -38,13 +57,20 @@ public record Step(
       Optional<String> into,
       SortedMap<String, List<String>> keys,
       int partitions) {
-    this(rewrite, component, rules, into, keys, partitions, 1);
+    this(rewrite, component, rules, into, keys, partitions, 1, Links.NONE);
   }
 
   /** Returns the step that runs the program as a number of shards. */
   public static Step sharding(int shards) {
     return new Step(
-        ShardingRewrite.NAME, "", List.of(), Optional.empty(), new TreeMap<>(), 1, shards);
+        ShardingRewrite.NAME,
+        "",
+        List.of(),
+        Optional.empty(),
+        new TreeMap<>(),
+        1,
+        shards,
+        Links.NONE);
   }
 
   /** Returns the step that distributes the shards of a component over partitions. */
@@ -85,11 +111,16 @@ public record Step(
 
   /** Returns a copy with other keys. */
   public Step withKeys(SortedMap<String, List<String>> columns) {
-    return new Step(rewrite, component, rules, into, columns, partitions, shards);
+    return new Step(rewrite, component, rules, into, columns, partitions, shards, links);
   }
 
   /** Returns a copy with another number of partitions. */
   public Step withPartitions(int number) {
-    return new Step(rewrite, component, rules, into, keys, number, shards);
+    return new Step(rewrite, component, rules, into, keys, number, shards, links);
+  }
+
+  /** Returns a copy with other links. */
+  public Step withLinks(Links others) {
+    return new Step(rewrite, component, rules, into, keys, partitions, shards, others);
   }
 }

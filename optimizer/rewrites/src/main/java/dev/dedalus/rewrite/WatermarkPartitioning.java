@@ -3,6 +3,7 @@ package dev.dedalus.rewrite;
 import dev.dedalus.analysis.Violation;
 import dev.dedalus.analysis.WatermarkProgress;
 import dev.dedalus.analysis.Watermarks;
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
@@ -71,6 +72,9 @@ final class WatermarkPartitioning implements Rewrite.Partitioning {
   @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
+      if (placement.gateAt(step.component()).filter(Gate::hasLinksUp).isPresent()) {
+        throw RefusedException.wrongStep(step, "a part with links up cannot have local watermarks");
+      }
       Watermarks local = unkeyed(placement, step);
       require(step, local.violation());
       Part remainder = local.remainder();

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Encodes the entries of a batch, for the network and for the outbox
@@ -39,7 +40,7 @@ final class BatchCodec {
   private final List<List<Type>> types;
 
   BatchCodec(Placement placement, Gate gate) {
-    this.channels = List.copyOf(gate.channels());
+    this.channels = Stream.concat(gate.channels().stream(), gate.links().up().stream()).toList();
     this.types =
         channels.stream()
             .map(channel -> Objects.requireNonNull(placement.generated().get(channel)))

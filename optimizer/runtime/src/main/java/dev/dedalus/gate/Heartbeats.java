@@ -3,6 +3,8 @@ package dev.dedalus.gate;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.value.Row;
 import java.time.Duration;
+import java.util.BitSet;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /**
@@ -20,7 +22,7 @@ public final class Heartbeats {
   public static final class Sender {
     private final int partitions;
     private final KeyedUpstream.Streams streams;
-    private int unanswered;
+    private final BitSet unanswered = new BitSet();
     private long sentNanos;
 
     /** Creates an end whose first round is due. */
@@ -31,30 +33,37 @@ public final class Heartbeats {
     }
 
     /** Handles a row of {@link Gate#feedback}, unless it is for the gate's end. */
-    public boolean tryReceive(Row message) {
+    public boolean tryReceive(int partition, Row message) {
       boolean isPong = MessageKind.of(message) == MessageKind.PONG;
-      unanswered -= isPong ? 1 : 0;
+      if (isPong) {
+        unanswered.clear(partition);
+      }
       return isPong;
     }
 
     /** Sends a round, if one is due. */
     public void advance(long now) {
-      if (nanosLeft(now) == 0) {
+      if (unanswered.isEmpty() && nanosLeft(now) == 0) {
         sentNanos = now;
-        for (; unanswered < partitions; unanswered++) {
-          streams.send(unanswered, MessageKind.PING.signal(0));
-        }
+        unanswered.set(0, partitions);
+        unanswered.stream()
+            .forEach(partition -> streams.send(partition, MessageKind.PING.signal(0)));
       }
     }
 
-    /** Returns the time until a round is due, or {@link Long#MAX_VALUE} while one is unanswered. */
+    /** Returns the time until a round is due or overdue, and then {@link Long#MAX_VALUE}. */
     public long nanosLeft(long now) {
-      return unanswered > 0 ? Long.MAX_VALUE : Math.max(0, sentNanos + PERIOD_NANOS - now);
+      if (unanswered.isEmpty()) {
+        return Math.max(0, sentNanos + PERIOD_NANOS - now);
+      }
+      return silent(now).isPresent() ? Long.MAX_VALUE : sentNanos + SILENCE_NANOS + 1 - now;
     }
 
-    /** Whether the coordinator must take no step. */
-    public boolean isSilent(long now) {
-      return unanswered > 0 && now - sentNanos > SILENCE_NANOS;
+    /** Returns a partition because of which the coordinator must take no step. */
+    public OptionalInt silent(long now) {
+      return now - sentNanos > SILENCE_NANOS
+          ? unanswered.stream().findFirst()
+          : OptionalInt.empty();
     }
   }
 
@@ -82,7 +91,7 @@ public final class Heartbeats {
       if (isPinged) {
         isPinged = false;
         heardNanos = now;
-        feedback.accept(MessageKind.PONG.feedback(0));
+        feedback.accept(MessageKind.PONG.signal(0));
       }
     }
 

@@ -1,9 +1,11 @@
 package dev.dedalus.gate;
 
+import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.BytesValue;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -23,12 +25,9 @@ public enum MessageKind {
   BARRIER,
   /** The partition has durably applied the whole outbox. */
   RECOVERED,
-  /** The {@code wall} of the next {@link #JOIN}, if that step reads the clock. */
+  /** The clock of the step that begins next: {@code elapsed}, and {@code wall} in the chunk. */
   CLOCK,
-  /**
-   * Asks a partition to run the batches since the last one as a joint step. The number is its
-   * {@code elapsed}.
-   */
+  /** Freezes a partition for a joint step. With the number 1, it brings its own arrivals. */
   JOIN,
   /** The partition has run the step. The number is that of its durable prepared changes, or 0. */
   VOTE,
@@ -37,7 +36,15 @@ public enum MessageKind {
   /** The coordinator's heartbeat. */
   PING,
   /** The answer to a {@link #PING}. */
-  PONG;
+  PONG,
+  /** A chunk of a joint step's batch. The number counts the batches that follow before the vote. */
+  SHARE,
+  /** A chunk of the changes up to a level of a tick. The number counts those levels from 0. */
+  ROUND,
+  /** A chunk of the changes of links up in a {@link #ROUND}. The number is 1 if it was quiet. */
+  ANSWER,
+  /** Asks for a {@link #JOIN} to which the partition can bring its arrivals. */
+  WANT;
 
   private static final List<MessageKind> ALL = List.of(values());
 
@@ -50,9 +57,19 @@ public enum MessageKind {
     return ALL.get((int) kind);
   }
 
-  /** Returns a row of {@link Gate#feedback}. */
-  Row feedback(long number) {
-    return Row.of(code(), Value.of(number));
+  /** Returns a row of {@link Gate#feedback} without a chunk. */
+  Row feedback(Gate gate, long number) {
+    return gate.isJoint() ? signal(number) : Row.of(code(), Value.of(number));
+  }
+
+  static Row clock(ClockReading reading) {
+    byte[] wall = ByteBuffer.allocate(Long.BYTES).putLong(reading.wallMillis()).array();
+    return CLOCK.chunk(reading.elapsedMillis(), false, BytesValue.wrap(wall));
+  }
+
+  static ClockReading clock(Row message) {
+    return new ClockReading(
+        ByteBuffer.wrap(((BytesValue) message.get(3)).array()).getLong(), integer(message, 1));
   }
 
   /** Returns a row of {@link Gate#stream} without a chunk. */

@@ -67,6 +67,13 @@ final class Outbox {
     deleted.raise(number, journal);
   }
 
+  /** Takes the next number for a joint step, before which the partition has applied every batch. */
+  long commit() {
+    long number = last() + 1;
+    trim(number);
+    return number;
+  }
+
   private void record(long number, List<BytesValue> batch, boolean isInsertion) {
     for (int index = 0; index < batch.size(); index++) {
       Row row = Row.of(Value.of(partition), Value.of(number), Value.of(index), batch.get(index));

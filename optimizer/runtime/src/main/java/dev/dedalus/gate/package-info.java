@@ -12,13 +12,16 @@
  *                                  &lt;--  TAKEN        once for each pass
  * </pre>
  *
- * A joint gate uses the same channels (docs/internals/joint-steps.md):
+ * A joint gate pushes steps in the same way, and runs the others together
+ * (docs/internals/joint-steps.md):
  *
  * <pre>
  * coordinator                           partition
- *    OUTBOX_END                    --&gt;               after each start
- *                                  &lt;--  RECOVERED
- *    BATCH, CLOCK, JOIN            --&gt;               it runs the step, and freezes
+ *                                  &lt;--  WANT         if one of its arrivals escapes
+ *    CLOCK, JOIN                   --&gt;               it freezes
+ *    ROUND                         --&gt;               with links up, for each level of each tick
+ *                                  &lt;--  ANSWER
+ *    SHARE                         --&gt;               it ends the step
  *                                  &lt;--  VOTE         after its changes are prepared
  *    COMMIT                        --&gt;               after the coordinator's write
  *                                  &lt;--  TAKEN        after its own

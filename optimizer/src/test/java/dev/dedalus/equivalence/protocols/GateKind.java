@@ -35,7 +35,9 @@ enum GateKind {
   /** A keyed gate with a log. */
   LOGGED("keyed-decoupling"),
   /** A gate whose batches commit atomically. */
-  JOINT("joint-decoupling");
+  JOINT("joint-decoupling"),
+  /** A joint gate with links up or pushed steps. */
+  LINKED("joint-decoupling");
 
   private static final int CUTS_MAX = 12;
 
@@ -47,6 +49,9 @@ enum GateKind {
 
   /** Returns random steps that create such a gate, and partition a part at it if any cut allows. */
   Optional<Replay> anyPlan(CheckedProgram program, SplittableRandom random) {
+    if (this == LINKED) {
+      return RandomJointPlans.of(program, random);
+    }
     Replay start = Replay.start(program);
     List<Step> cuts = new ArrayList<>();
     start.placement().parts().forEach(part -> cuts.addAll(cuts(start.placement(), part, random)));
@@ -93,7 +98,7 @@ enum GateKind {
           spread
               .apply("partial-partitioning", gate.to())
               .or(() -> spread.apply("co-hash-partitioning", gate.from()));
-      case KEYED, LOGGED, JOINT ->
+      case KEYED, LOGGED, JOINT, LINKED ->
           spread
               .apply("co-hash-partitioning", gate.to())
               .or(() -> spread.apply("watermark-partitioning", gate.to()));

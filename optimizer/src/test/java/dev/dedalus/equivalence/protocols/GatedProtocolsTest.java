@@ -67,7 +67,11 @@ class GatedProtocolsTest {
     List<Long> failed = new ArrayList<>();
     for (long seed : seeds) {
       String text =
-          kind == GateKind.JOINT && seed % 3 > 0 ? FailurePathText.of(seed, false) : text(seed);
+          switch (kind) {
+            case LINKED -> LinkedProgramText.of(seed, false);
+            case JOINT -> seed % 3 > 0 ? FailurePathText.of(seed, false) : text(seed);
+            default -> text(seed);
+          };
       try {
         kind.anyPlan(Programs.checked(text).logged(), new SplittableRandom(seed))
             .ifPresent(plan -> compare(seed, plan, totals));

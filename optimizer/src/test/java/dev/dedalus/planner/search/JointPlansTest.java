@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.cost.JointSteps;
+import dev.dedalus.placement.Gate;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
@@ -22,9 +23,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rare event does not keep the planner from partitioning. */
 class JointPlansTest {
@@ -100,12 +104,55 @@ class JointPlansTest {
     Plan plan = plan(woken, 40, shares);
     assertEquals(List.of("joint-decoupling", "co-hash-partitioning"), rewrites(plan));
     String notes = String.join("\n", GateNotes.of(ExplainedPlan.of(plan).shown()));
-    assertTrue(notes.contains("up to 10.0 joint steps a second, and 0.0 for"), notes);
+    assertTrue(notes.contains("causes 5.0 joint steps a second, and 0.0 for"), notes);
 
     Plan asPublished = plan(woken.replace(":- woken(k), ", ":- "), 40, shares);
     List<String> details = ExplainedPlan.of(asPublished).findSequentialRules().getFirst().details();
     assertTrue(
         details.getLast().startsWith("joint steps need an event in line 80"), details::toString);
+  }
+
+  @Test
+  @Tag("tier-2")
+  void aCounterIsPushedAndAnOldConfigurationEscapes() throws IOException {
+    Plan plan = plan(text("caspaxos-membership"), 40, Map.of("bump", 1.0));
+    List<Gate> gates = plan.placement().gates();
+    assertEquals(
+        Set.of("proposer_coordinator::begin", "proposer_coordinator::refuse"),
+        gates.getFirst().pushed());
+    assertTrue(gates.getLast().hasLinksUp());
+    String notes = String.join("\n", GateNotes.of(ExplainedPlan.of(plan).shown()));
+    assertTrue(
+        notes.contains(
+            "A row of `prepare` causes a joint step if it could change `age`, because of line 80."),
+        notes);
+    assertFalse(notes.contains("joint steps a second"), notes);
+  }
+
+  @Test
+  @Tag("tier-2")
+  void aDecisionThatCannotBeReplayedIsGuarded() throws IOException {
+    Plan plan = plan(text("threepc-recovery"), 40, Map.of("write", 1.0));
+    Gate gate = plan.placement().gates().getFirst();
+    assertEquals(Set.of("coordinator_coordinator::begin"), gate.pushed());
+    assertTrue(gate.links().guarded().contains("decided") && !gate.isLogged());
+    assertTrue(plan.placement().part("coordinator").partitions() > 1);
+  }
+
+  @Test
+  @Tag("tier-2")
+  void aChainWithLeasesIsPartitioned() throws IOException {
+    Plan plan = plan(text("craq-reconfiguration"), 40, Map.of("write", 0.2, "read", 0.8));
+    assertEquals(List.of("joint-decoupling", "co-hash-partitioning"), rewrites(plan));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vr-view-change", "sinfonia-recovery", "corfu-reconfiguration"})
+  @Tag("tier-2")
+  void aFrequentStepWithOneOrderOrSeveralKeysIsNotMadeJoint(String name) throws IOException {
+    Map<String, Double> shares = new TreeMap<>();
+    Programs.checked(text(name)).requests().forEach(request -> shares.put(request.relation(), 1.0));
+    assertFalse(rewrites(plan(text(name), 40, shares)).contains("joint-decoupling"));
   }
 
   @Test

@@ -6,9 +6,11 @@ import dev.dedalus.evaluate.ir.RuleSet.AggregateRule;
 import dev.dedalus.evaluate.ir.RuleSet.NumberingRule;
 import dev.dedalus.semantics.StronglyConnected;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +27,11 @@ public final class TickOrder {
   private final List<AggregateRule> aggregates = new ArrayList<>();
   private final List<NumberingRule> numberings = new ArrayList<>();
 
-  private TickOrder(RuleSet set) {
+  private final int[] levels;
+
+  private TickOrder(RuleSet set, ToIntFunction<Catalog.Shape> leastLevel) {
     this.catalog = set.catalog();
-    order(set);
+    this.levels = order(set, leastLevel);
     for (PlainRule rule : set.plain()) {
       rules.add(moved(rule));
     }
@@ -49,7 +53,17 @@ public final class TickOrder {
    * @throws IllegalArgumentException if the rules are not stratified
    */
   public static TickOrder of(RuleSet rules) {
-    return new TickOrder(rules);
+    return of(rules, _ -> 0);
+  }
+
+  /** Like {@link #of(RuleSet)}, but orders the stores by their levels first. */
+  public static TickOrder of(RuleSet rules, ToIntFunction<Catalog.Shape> leastLevel) {
+    return new TickOrder(rules, leastLevel);
+  }
+
+  /** Returns the level of a store in {@link #components}. */
+  public int level(int store) {
+    return levels[store];
   }
 
   /** The stores that change, inner ones left out, in order; those of a cycle together. */
@@ -86,7 +100,7 @@ public final class TickOrder {
         .anyMatch(item -> item instanceof Match match && inner.containsValue(match.store()));
   }
 
-  private void order(RuleSet set) {
+  private int[] order(RuleSet set, ToIntFunction<Catalog.Shape> leastLevel) {
     List<List<Integer>> edges = new ArrayList<>();
     for (int store = 0; store < catalog.size(); store++) {
       edges.add(new ArrayList<>());
@@ -102,7 +116,10 @@ public final class TickOrder {
     }
     set.aggregates().forEach(rule -> edges.get(rule.body()).add(rule.head()));
     set.numberings().forEach(rule -> edges.get(rule.body()).add(rule.head()));
-    for (List<Integer> component : StronglyConnected.of(edges)) {
+    List<List<Integer>> sorted = StronglyConnected.of(edges);
+    int[] found =
+        StoreLevels.of(sorted, edges, store -> leastLevel.applyAsInt(catalog.shape(store)));
+    for (List<Integer> component : sorted) {
       int first = component.getFirst();
       if (!catalog.shape(first).constant()) {
         components.add(component);
@@ -111,6 +128,8 @@ public final class TickOrder {
         }
       }
     }
+    components.sort(Comparator.comparingInt(component -> found[component.getFirst()]));
+    return found;
   }
 
   private void makeInner(List<Integer> component) {

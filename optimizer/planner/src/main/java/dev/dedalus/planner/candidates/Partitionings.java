@@ -69,10 +69,12 @@ public final class Partitionings {
   }
 
   /**
-   * Whether the inferred key is longer than the group of an aggregate, so that a shorter one may
-   * do.
+   * Whether the inferred key is longer than the group of an aggregate or, behind a joint gate, than
+   * a message, so that a shorter one may do.
    */
-  public static boolean isKeyTooLong(Refusal refusal) {
-    return refusal.condition().equals("group");
+  public static boolean isKeyTooLong(Placement placement, Refusal refusal) {
+    return refusal.condition().equals("group")
+        || (refusal.condition().equals("S1")
+            && placement.jointGateTo(refusal.component()).isPresent());
   }
 }

@@ -37,6 +37,9 @@ public interface SearchContext {
   /** Returns how many messages of a relation all senders together send for a request. */
   double messages(Replay replay, String relation);
 
+  /** Returns how many facts each rule of a part derives for a request, by rule id. */
+  Map<String, Double> derived(Replay replay, Part part);
+
   /** Returns the fraction of a part's work that each rule causes, by rule id. */
   Map<String, Double> shares(Replay replay, Part part);
 }

@@ -1,7 +1,6 @@
 package dev.dedalus.planner.candidates;
 
 import dev.dedalus.analysis.EdbRelations;
-import dev.dedalus.analysis.SharedInputs;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RuleOrder;
@@ -101,34 +100,6 @@ final class UpstreamCandidates {
   /** Returns the smallest set with the given rules; empty if it would leave no rule downstream. */
   Optional<Set<String>> containing(Set<String> ids) {
     return closed(matching(rule -> ids.contains(rule.id())));
-  }
-
-  /**
-   * Returns the largest set of rules that can run upstream and is independent of some relations.
-   * Views of the clock stay with their readers.
-   *
-   * @param staying arrivals, and derived relations whose rules must stay too
-   */
-  Set<String> independentOf(Set<String> staying) {
-    Set<String> clockViews = SharedInputs.clockViews(EdbRelations.of(placement, part));
-    BitSet stays = matching(rule -> fixed.test(rule) || staying.contains(head(rule)));
-    staying.forEach(relation -> stays.or(graph.reading(relation)));
-    int before;
-    do {
-      before = stays.cardinality();
-      stays.or(graph.whole(graph.downstream(stays)));
-      for (int number = 0; number < graph.size(); number++) {
-        if (ties.get(number).intersects(stays)) {
-          stays.set(number);
-        }
-      }
-      for (CheckedRule rule : rules(stays)) {
-        stays.or(graph.reading(head(rule)));
-        clockViews.stream().filter(rule::reads).forEach(view -> stays.or(graph.deriving(view)));
-      }
-    } while (stays.cardinality() > before);
-    stays.flip(0, graph.size());
-    return rules(stays).stream().map(CheckedRule::id).collect(Collectors.toSet());
   }
 
   /** Returns the ids that a step names, which omit the implied rules. */

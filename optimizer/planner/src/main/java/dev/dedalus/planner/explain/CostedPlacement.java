@@ -49,6 +49,9 @@ public record CostedPlacement(int routers, PlanCosts costs, Prediction predictio
         placement().gates().stream().anyMatch(gate -> gate.logged().contains(route.relation()));
     return Stream.of(
             route.choice(),
+            placement().gates().stream().anyMatch(gate -> gate.isJointLink(route.relation()))
+                ? "joint"
+                : "",
             isLogged ? "logged" : "",
             route.waitsForBarrier(placement()) ? "after a barrier" : "")
         .filter(words -> !words.isEmpty())

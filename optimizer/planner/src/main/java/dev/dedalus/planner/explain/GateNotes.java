@@ -56,6 +56,13 @@ public final class GateNotes {
     if (!gate.broadcast().isEmpty()) {
       text.append(" Every partition receives %s.".formatted(names(gate, gate.broadcast())));
     }
+    if (!gate.links().pushed().isEmpty()) {
+      text.append(
+          " The gate pushes %s without a joint step.".formatted(names(gate, gate.pushed())));
+    }
+    if (gate.hasLinksUp()) {
+      text.append(" The partitions pass %s back.".formatted(names(gate, gate.links().up())));
+    }
     if (gate.isLogged()) {
       text.append(
           " The gate logs %s, so %s fsyncs those rows before %s applies them."

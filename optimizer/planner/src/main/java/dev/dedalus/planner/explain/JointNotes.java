@@ -2,6 +2,7 @@ package dev.dedalus.planner.explain;
 
 import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.cost.JointSteps;
+import dev.dedalus.gate.EscapeTest;
 import dev.dedalus.placement.CarryingParts;
 import dev.dedalus.placement.DeclaredTimers;
 import dev.dedalus.placement.Gate;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Says which arrivals cause joint steps, how often, and what that costs. */
 final class JointNotes {
@@ -43,7 +45,15 @@ final class JointNotes {
   static List<String> of(CostedPlacement shown, Gate gate) {
     JointNotes notes = new JointNotes(shown, gate);
     List<String> paragraphs = new ArrayList<>();
-    gate.channels().forEach(channel -> notes.cause(channel).ifPresent(paragraphs::add));
+    gate.channels().stream()
+        .filter(channel -> !gate.pushed().contains(channel))
+        .flatMap(channel -> notes.cause(channel).stream())
+        .distinct()
+        .forEach(paragraphs::add);
+    Stream.concat(gate.links().up().stream(), gate.links().guarded().stream())
+        .flatMap(stop -> notes.escape(stop).stream())
+        .distinct()
+        .forEach(paragraphs::add);
     paragraphs.add(notes.cost());
     notes.warning().ifPresent(paragraphs::add);
     return paragraphs;
@@ -58,11 +68,7 @@ final class JointNotes {
             .filter(rule -> rule.generatingStep() == 0 && !rule.implied())
             .filter(rule -> rule.reads(relation) || rule.reads(channel))
             .findFirst();
-    String where =
-        reader
-            .map(rule -> rule.shown().span())
-            .map(span -> span.includedLine().orElse("line " + span.line()))
-            .orElse(gate.to());
+    String where = where(reader);
     String name = GateNotes.names(gate, List.of(channel));
     if (arrivals.isEmpty()) {
       return Optional.empty();
@@ -72,6 +78,32 @@ final class JointNotes {
             ? "Every arrival of %s is a joint step, because %s reads it.".formatted(name, where)
             : "An arrival of %s is a joint step if it changes %s, which %s reads."
                 .formatted(GateNotes.names(gate, arrivals).replace(", ", " or "), name, where));
+  }
+
+  private String where(Optional<CheckedRule> rule) {
+    return rule.map(one -> one.shown().span())
+        .filter(span -> span.line() > 0)
+        .map(span -> span.includedLine().orElse("line " + span.line()))
+        .orElse(gate.to());
+  }
+
+  /** Empty if only the steps that are joint anyway can change a link up or a guarded relation. */
+  private Optional<String> escape(String stop) {
+    Set<String> sources = EscapeTest.sourcesOf(stop, placement, gate);
+    Optional<CheckedRule> rule =
+        Stream.concat(
+                partitions.rules().stream()
+                    .filter(one -> one.rule().head().relation().equals(stop)),
+                coordinator.rules().stream().filter(one -> one.reads(stop)))
+            .filter(one -> one.generatingStep() == 0)
+            .findFirst();
+    String text =
+        "A row of %s causes a joint step if it could change %s, because of %s."
+            .formatted(
+                GateNotes.names(gate, sources).replace(", ", " or "),
+                GateNotes.names(gate, List.of(stop)),
+                where(rule));
+    return Optional.of(text).filter(_ -> !sources.isEmpty());
   }
 
   private Set<String> arrivalsOf(String channel) {
@@ -89,7 +121,7 @@ final class JointNotes {
     } while (sources.size() > before);
     EdbRelations edb = EdbRelations.of(placement, coordinator);
     sources.removeIf(
-        name -> name.equals(channel) || name.equals(Relation.CLOCK) || !edb.isArrival(name));
+        name -> gate.carries(name) || name.equals(Relation.CLOCK) || !edb.isArrival(name));
     return sources;
   }
 
@@ -99,7 +131,7 @@ final class JointNotes {
             ? "The simulated workload causes no joint step after the start."
             : String.format(
                 Locale.ROOT,
-                "The simulated workload causes up to %.1f joint steps a second, and %.1f for every 1,000 requests.",
+                "The simulated workload causes %.1f joint steps a second, and %.1f for every 1,000 requests.",
                 steps.perSecond(),
                 1_000 * steps.perRequest());
     PhysicalNode node = new PhysicalNode(gate.from(), coordinator.component(), 0, 0);

@@ -10,6 +10,7 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.planner.candidates.JointGates;
 import dev.dedalus.planner.candidates.KeyedGates;
 import dev.dedalus.planner.candidates.Partitionings;
+import dev.dedalus.planner.candidates.RuleRates;
 import dev.dedalus.rewrite.Evidence;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.Rewrite;
@@ -152,15 +153,24 @@ public final class ObstacleSearch {
       return Optional.empty();
     }
     boolean hasRareRules =
-        JointGates.widest(placement, part, loads.measured()::messages)
-            .filter(step -> !step.rules().isEmpty())
-            .isPresent();
+        JointGates.hasRareRules(
+            placement,
+            part,
+            new RuleRates(
+                placement,
+                part,
+                loads.measured()::messages,
+                loads.measured().derived().getOrDefault(part.name(), new TreeMap<>())));
     return SharedInputs.ruleWithoutEvent(edb)
         .filter(_ -> hasRareRules)
         .map(rule ->
-            ("joint steps need an event in line %d, which depends on the clock: derive one from the"
+            ("joint steps need an event in %s, which depends on the clock: derive one from the"
                     + " arrivals of its key, and from a timer with that key")
-                .formatted(rule.shown().span().line()));
+                .formatted(
+                    rule.shown()
+                        .span()
+                        .includedLine()
+                        .orElse("line " + rule.shown().span().line())));
   }
 
   /** A keyed gate usually overcomes a counter or the clock. Says why this one remains. */
@@ -242,7 +252,7 @@ public final class ObstacleSearch {
         switch (rewrite.precondition(reduced, inferred)) {
           case Evidence _ -> Stream.of(inferred);
           case Refusal refusal ->
-              Partitionings.isKeyTooLong(refusal)
+              Partitionings.isKeyTooLong(reduced, refusal)
                   ? Partitionings.otherKeys(reduced, rest, name)
                       .map(withKeys)
                       .filter(step -> rewrite.precondition(reduced, step) instanceof Evidence)

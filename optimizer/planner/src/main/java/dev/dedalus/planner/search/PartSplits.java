@@ -250,7 +250,8 @@ final class PartSplits {
         Optional<Way> way = way(part, rewrite, new TreeMap<>(), reasons::add);
         // A computed key has only the first term that fits, which is often the client.
         if (reasons.contains(unknownClients(Step.on(rewrite, part.name())))
-            || reasons.stream().anyMatch(Partitionings::isKeyTooLong)) {
+            || reasons.stream()
+                .anyMatch(reason -> Partitionings.isKeyTooLong(replay.placement(), reason))) {
           way = others(part, rewrite).findFirst();
         }
         if (way.isPresent()) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -185,6 +186,11 @@ final class SearchSpace implements SearchContext {
   @Override
   public double messages(Replay replay, String relation) {
     return state(replay).loads().measured().messages(relation);
+  }
+
+  @Override
+  public Map<String, Double> derived(Replay replay, Part part) {
+    return state(replay).loads().measured().derived().getOrDefault(part.name(), new TreeMap<>());
   }
 
   @Override

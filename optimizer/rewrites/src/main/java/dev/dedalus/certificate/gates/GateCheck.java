@@ -8,12 +8,14 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Classifies the channels of a gate and the rules behind it, and checks the conditions {@code
@@ -24,6 +26,7 @@ public final class GateCheck {
   private final PartRules upstream;
   private final PartRules downstream;
   private final SortedSet<String> tables = new TreeSet<>();
+  private final Set<String> standingUp;
   private final Set<String> standing;
   private final List<CheckedRule> unguarded;
   private final List<CheckedRule> cone;
@@ -36,23 +39,43 @@ public final class GateCheck {
     this.gate = gate;
     this.upstream = new PartRules(placement, placement.part(gate.from()));
     this.downstream = new PartRules(placement, placement.part(gate.to()));
-    Set<String> lasting = upstream.standing(Set.of());
-    lasting.addAll(upstream.read(name -> upstream.is(name, Relation.Kind.INCARNATION)));
-    for (CheckedRule rule : upstream.part().rules()) {
-      String channel = PartRules.head(rule);
-      if (gate.channels().contains(channel) && PartRules.readsAny(rule, lasting)) {
-        tables.add(channel);
-      }
-    }
-    this.standing = downstream.standing(tables);
+    this.standingUp = new HashSet<>(gate.links().up());
+    do {
+      tables.clear();
+      tables.addAll(lastingChannels(upstream, standingUp));
+    } while (standingUp.retainAll(lastingChannels(downstream, tables)));
+    this.standing = downstream.standing(withClock(tables));
     this.unguarded = findUnguarded();
     this.cone = findCone();
+  }
+
+  private Set<String> lastingChannels(PartRules sender, Set<String> inputs) {
+    Set<String> lasting = sender.lasting(inputs);
+    return sender.part().rules().stream()
+        .filter(rule -> lasting.containsAll(rule.positiveRelations()))
+        .map(PartRules::head)
+        .filter(gate::carries)
+        .collect(Collectors.toSet());
+  }
+
+  /** A step that a joint gate pushes has the coordinator's clock. */
+  private Set<String> withClock(Set<String> inputs) {
+    Set<String> names =
+        downstream.read(name -> gate.isJoint() && downstream.is(name, Relation.Kind.CLOCK));
+    names.addAll(inputs);
+    return names;
+  }
+
+  /** The links up whose rows can outlast a step. */
+  Set<String> standingLinksUp() {
+    return standingUp;
   }
 
   private List<CheckedRule> findUnguarded() {
     Set<String> given = downstream.constant();
     given.addAll(downstream.read(name -> downstream.is(name, Relation.Kind.SIGNAL)));
-    given.addAll(gate.channels());
+    given.addAll(withClock(tables));
+    given.addAll(gate.pushed());
     given.addAll(downstream.durable());
     given.addAll(standing);
     List<CheckedRule> rules = downstream.part().rules();
@@ -66,6 +89,7 @@ public final class GateCheck {
 
   private List<CheckedRule> findCone() {
     Set<String> needed = downstream.durable();
+    needed.removeAll(gate.links().guarded());
     List<CheckedRule> rules;
     do {
       rules =
@@ -85,30 +109,45 @@ public final class GateCheck {
     return new TreeSet<>(tables);
   }
 
-  /** The events that the cone reads. */
+  /**
+   * The events that the cone reads and, if there are any, the tables of a joint gate that it reads.
+   */
   public SortedSet<String> logged() {
-    SortedSet<String> events = new TreeSet<>(gate.channels());
-    events.removeIf(
-        name -> tables.contains(name) || cone.stream().noneMatch(rule -> rule.reads(name)));
-    return events;
+    SortedSet<String> read = new TreeSet<>(gate.channels());
+    read.removeIf(name -> cone.stream().noneMatch(rule -> rule.reads(name)));
+    if (!gate.isJoint() || tables.containsAll(read)) {
+      read.removeAll(tables);
+    }
+    return read;
   }
 
   /** Returns the first violation of {@code keeps}, or else of {@code batch}. */
   public Optional<Failure> failure() {
     boolean isVolatile = upstream.durable().isEmpty() && downstream.durable().isEmpty();
-    if (gate.isJoint() || (!gate.isKeyed() && isVolatile)) {
+    if (gate.isKeyed() ? gate.isJoint() && gate.pushed().isEmpty() : isVolatile) {
       return Optional.empty();
     }
     List<CheckedRule> writing = new ArrayList<>(PartRules.local(unguarded));
     unguarded.stream().filter(rule -> rule.rule().kind() == Rule.Kind.FORGET).forEach(writing::add);
-    Set<String> changed = PartRules.closure(gate.channels(), writing, PartRules::readsAny);
+    // The escape test keeps pushed steps from changing the guarded relations.
+    Predicate<CheckedRule> isGuarded =
+        rule -> gate.links().guarded().contains(PartRules.head(rule));
+    writing.removeIf(isGuarded);
+    Set<String> pushed = new HashSet<>(gate.pushed());
+    pushed.removeAll(gate.links().guarded());
+    Set<String> changed = PartRules.closure(pushed, writing, PartRules::readsAny);
     List<CheckedRule> reached =
         unguarded.stream().filter(rule -> PartRules.readsAny(rule, changed)).toList();
     BatchRules batch = new BatchRules(downstream);
     return unrecoverable()
         .or(() -> first("batch", reached, batch::callsCustom, "calls a custom function"))
         .or(() -> first("batch", reached, BatchRules::hasLargeRange, "has an unbounded range"))
-        .or(() -> new BatchCycles(downstream, unguarded, PartRules.local(reached)).failure())
+        .or(() ->
+            new BatchCycles(
+                    downstream,
+                    unguarded,
+                    PartRules.local(reached).stream().filter(isGuarded.negate()).toList())
+                .failure())
         .or(() ->
             first(
                 "batch",
@@ -124,7 +163,8 @@ public final class GateCheck {
       lost.remove(table);
       lost.remove(table + GeneratedNames.SEEN);
     }
-    lost.addAll(tables);
+    lost.addAll(gate.isJoint() ? withClock(Set.of()) : tables);
+    downstream.durable().stream().filter(gate.links().guarded()::contains).forEach(lost::add);
     lost.addAll(
         downstream.read(name ->
             downstream.is(name, Relation.Kind.INCARNATION)

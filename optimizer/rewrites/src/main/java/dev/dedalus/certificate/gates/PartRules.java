@@ -113,4 +113,13 @@ record PartRules(Placement placement, Part part) {
       }
     }
   }
+
+  /** The {@link #standing} relations, together with the inputs that can have rows at any time. */
+  Set<String> lasting(Set<String> tables) {
+    Set<String> names = standing(tables);
+    names.addAll(constant());
+    names.addAll(tables);
+    names.addAll(read(name -> is(name, Relation.Kind.SIGNAL)));
+    return names;
+  }
 }

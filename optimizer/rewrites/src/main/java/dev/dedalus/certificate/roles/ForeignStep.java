@@ -19,13 +19,23 @@ public final class ForeignStep {
    * can change in a tick without other requests, messages or timers.
    */
   public static List<CheckedRule> effects(Placement placement, Part part, Set<String> inputs) {
-    Set<String> present = new HashSet<>(inputs);
+    return follow(placement, part, new HashSet<>(inputs));
+  }
+
+  /** Returns the given inputs, and the relations that they can change in such a tick. */
+  public static Set<String> affected(Placement placement, Part part, Set<String> inputs) {
+    Set<String> affected = new HashSet<>(inputs);
+    var _ = follow(placement, part, affected);
+    return affected;
+  }
+
+  private static List<CheckedRule> follow(Placement placement, Part part, Set<String> affected) {
+    Set<String> present = new HashSet<>(affected);
     for (CheckedRule rule : part.rules()) {
       rule.positiveRelations().stream()
           .filter(name -> needsNoEvent(placement, part, name))
           .forEach(present::add);
     }
-    Set<String> affected = new HashSet<>(inputs);
     Set<CheckedRule> effects = new LinkedHashSet<>();
     for (boolean grown = true; grown; ) {
       grown = false;

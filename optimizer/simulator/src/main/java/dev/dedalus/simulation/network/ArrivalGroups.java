@@ -2,20 +2,33 @@ package dev.dedalus.simulation.network;
 
 import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.evaluate.TimerRowChange;
-import dev.dedalus.gate.BarrierRequests;
+import dev.dedalus.gate.KeyedDownstream;
 import dev.dedalus.value.Fact;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The arrivals of a simulated partition that wait for a marker. Each group later gets one step. */
+/**
+ * The arrivals of a simulated partition that wait for a marker or a joint step. Each group later
+ * gets one step.
+ */
 final class ArrivalGroups {
   private final Deque<List<Fact>> groups = new ArrayDeque<>();
+  private final boolean hasBarriers;
   private int taken;
 
+  ArrivalGroups(boolean hasBarriers) {
+    this.hasBarriers = hasBarriers;
+  }
+
+  /** Whether new arrivals need not wait here. */
+  boolean isImmediate() {
+    return !hasBarriers && groups.isEmpty();
+  }
+
   /** Adds a group, unless it is empty. */
-  void add(List<Fact> arrivals, BarrierRequests<Integer> barriers) {
+  void add(List<Fact> arrivals, KeyedDownstream<Integer> barriers) {
     if (!arrivals.isEmpty()) {
       groups.add(new ArrayList<>(arrivals));
       request(barriers);
@@ -23,14 +36,20 @@ final class ArrivalGroups {
   }
 
   /** Asks for a barrier, if a group needs one and none is awaited. */
-  void request(BarrierRequests<Integer> barriers) {
-    if (barriers.mayRequestBarrier() && taken + groups.size() > barriers.covered().orElse(0)) {
+  void request(KeyedDownstream<Integer> barriers) {
+    if (hasBarriers
+        && barriers.mayRequestBarrier()
+        && taken + groups.size() > barriers.covered().orElse(0)) {
       barriers.requestBarrier(taken + groups.size());
     }
   }
 
-  boolean hasCovered(BarrierRequests<Integer> barriers) {
-    return barriers.covered().orElse(0) > taken;
+  boolean hasCovered(KeyedDownstream<Integer> barriers) {
+    return hasBarriers ? barriers.covered().orElse(0) > taken : !groups.isEmpty();
+  }
+
+  List<Fact> peek() {
+    return groups.element();
   }
 
   List<Fact> take() {

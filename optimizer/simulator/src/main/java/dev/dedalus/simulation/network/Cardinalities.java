@@ -12,6 +12,9 @@ import java.util.function.LongBinaryOperator;
  * @param nodes the counts of every physical node, by name
  */
 public record Cardinalities(long requests, SortedMap<String, NodeCounts> nodes) {
+  /** Takes the place of a rule's id for the joint steps of a coordinator. */
+  public static final String JOINT_STEP = "joint step";
+
   public Cardinalities {
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
   }

@@ -3,10 +3,10 @@ package dev.dedalus.simulation.network;
 import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
+import dev.dedalus.evaluate.PausedStep;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepResult;
-import dev.dedalus.gate.KeyedDownstream;
-import dev.dedalus.gate.KeyedUpstream;
+import dev.dedalus.gate.MissingSteps;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * One end of a keyed or joint gate in a simulated network. It hosts the protocol that nodes run,
@@ -30,8 +29,6 @@ import java.util.stream.IntStream;
  * commits.
  */
 abstract class SimulatedKeyedGate {
-  /** Small enough that a few batches make the upstream node wait. */
-  private static final long WINDOW_BYTES = 16 * 1024;
 
   final Placement placement;
   final Gate gate;
@@ -43,8 +40,11 @@ abstract class SimulatedKeyedGate {
   interface Host {
     List<Message> step(List<Fact> arrivals, StepBatch batch);
 
+    /** Begins a step that pauses between levels. The next {@link #step} completes it. */
+    PausedStep begin(List<Fact> arrivals);
+
     /** Applies logged batches to the durable rows, before the first step. */
-    void replay(List<StepBatch> batches);
+    void replay(MissingSteps steps);
 
     /** Replaces the rows from which the first step starts. */
     void recover(List<Fact> rows);
@@ -79,18 +79,11 @@ abstract class SimulatedKeyedGate {
         for (PhysicalNode partition : placement.across(gate, node)) {
           Connection connection = new Connection(new ArrayDeque<>(), new ArrayDeque<>());
           connections.add(connection);
-          int index = partition.partition();
           ends.put(
               partition,
-              gate.isJoint()
-                  ? new SimulatedJointPartition(placement, gate, index, connection)
-                  : new Downstream(placement, gate, index, connection));
+              new SimulatedPartition(placement, gate, partition.partition(), connection));
         }
-        ends.put(
-            node,
-            gate.isJoint()
-                ? new SimulatedCoordinator(placement, gate, connections)
-                : new Upstream(placement, gate, connections));
+        ends.put(node, new SimulatedUpstream(placement, gate, connections));
       }
     }
     return ends;
@@ -113,19 +106,16 @@ abstract class SimulatedKeyedGate {
   abstract List<Fact> crash(Predicate<String> keeps);
 
   /** Returns the state before a joint step that has not committed here. */
-  Optional<NodeState> uncommitted() {
-    return Optional.empty();
-  }
+  abstract Optional<NodeState> uncommitted();
 
   /** Returns the messages that wait for the commit of a joint step. */
   List<Message> held() {
     return List.of();
   }
 
-  /** Returns the clock for the step that follows, if it has one. */
-  Optional<ClockReading> clock(Host host, boolean readsClock, boolean hasArrivals) {
-    return readsClock && hasArrivals ? Optional.of(host.readClock()) : Optional.empty();
-  }
+  /** Returns the clock for the step that begins in a state, if it has one. */
+  abstract Optional<ClockReading> stepping(
+      Host host, NodeState before, List<Fact> arrivals, boolean readsClock);
 
   /** Loses the WAL. */
   final void wipe() {
@@ -145,174 +135,15 @@ abstract class SimulatedKeyedGate {
   abstract List<Message> take(int event, Host host);
 
   /** Accepts the result of a step, and returns the messages that leave now. */
-  abstract List<Message> stepped(NodeState before, List<Fact> arrivals, StepResult result);
+  abstract List<Message> stepped(StepResult result);
 
   /** The number of nodes that get a row of a channel. */
   final int readers(String channel) {
     return gate.broadcast().contains(channel) ? placement.part(gate.to()).partitions() : 1;
   }
 
-  /** Returns the partitions whose connections have a message for the upstream node. */
-  static IntStream withFeedback(List<Connection> connections) {
-    return IntStream.range(0, connections.size())
-        .filter(partition -> !connections.get(partition).feedback().isEmpty());
-  }
-
-  private static final class Upstream extends SimulatedKeyedGate {
-    private final List<Connection> connections;
-    private KeyedUpstream protocol;
-    private boolean hasStarted;
-
-    Upstream(Placement placement, Gate gate, List<Connection> connections) {
-      super(placement, gate);
-      this.connections = connections;
-      this.protocol = recover();
-    }
-
-    private KeyedUpstream recover() {
-      return new KeyedUpstream(
-          placement,
-          gate,
-          List.copyOf(stored),
-          this::journal,
-          (partition, row) -> connections.get(partition).stream().add(row),
-          WINDOW_BYTES);
-    }
-
-    @Override
-    List<Message> start(Host host) {
-      protocol = recover();
-      protocol.resend();
-      return firstStep(host);
-    }
-
-    private List<Message> firstStep(Host host) {
-      return hasStarted || !protocol.mayStep() ? List.of() : host.step(List.of(), StepBatch.EMPTY);
-    }
-
-    @Override
-    List<Fact> crash(Predicate<String> keeps) {
-      hasStarted = false;
-      connections.forEach(Connection::reset);
-      return List.of();
-    }
-
-    @Override
-    boolean isOpen() {
-      return hasStarted && protocol.mayStep();
-    }
-
-    @Override
-    List<Message> deliver(List<Fact> arrivals, Host host) {
-      return host.step(arrivals, StepBatch.EMPTY);
-    }
-
-    @Override
-    int events() {
-      return (int) withFeedback(connections).count();
-    }
-
-    @Override
-    List<Message> take(int event, Host host) {
-      int partition = withFeedback(connections).toArray()[event];
-      protocol.received(partition, connections.get(partition).feedback().remove());
-      return firstStep(host);
-    }
-
-    @Override
-    List<Message> stepped(NodeState before, List<Fact> arrivals, StepResult result) {
-      hasStarted = true;
-      protocol.stepped(result.batches());
-      return result.sends();
-    }
-
-    @Override
-    public String toString() {
-      return List.of(stored, protocol, connections).toString();
-    }
-  }
-
-  private static final class Downstream extends SimulatedKeyedGate {
-    private final int partition;
-    private final Connection connection;
-    private final ArrivalGroups groups = new ArrivalGroups();
-    private KeyedDownstream<Integer> protocol;
-    private boolean hasStarted;
-
-    Downstream(Placement placement, Gate gate, int partition, Connection connection) {
-      super(placement, gate);
-      this.partition = partition;
-      this.connection = connection;
-      this.protocol = recover();
-    }
-
-    private KeyedDownstream<Integer> recover() {
-      return new KeyedDownstream<>(
-          placement,
-          gate,
-          partition,
-          List.copyOf(stored),
-          this::journal,
-          connection.feedback()::add);
-    }
-
-    @Override
-    List<Message> start(Host host) {
-      protocol = recover();
-      return List.of();
-    }
-
-    @Override
-    List<Fact> crash(Predicate<String> keeps) {
-      hasStarted = false;
-      protocol = recover();
-      return groups.clear();
-    }
-
-    @Override
-    boolean isOpen() {
-      return hasStarted;
-    }
-
-    @Override
-    List<Message> deliver(List<Fact> arrivals, Host host) {
-      groups.add(arrivals, protocol);
-      return List.of();
-    }
-
-    @Override
-    int events() {
-      return (connection.stream().isEmpty() ? 0 : 1) + (groups.hasCovered(protocol) ? 1 : 0);
-    }
-
-    @Override
-    List<Message> take(int event, Host host) {
-      if (event == 0 && groups.hasCovered(protocol)) {
-        return host.step(groups.take(), StepBatch.EMPTY);
-      }
-      protocol.received(connection.stream().remove());
-      if (protocol.mustReplay()) {
-        List<StepBatch> missing = new ArrayList<>();
-        var _ = protocol.replay(missing::add, this::journal);
-        host.replay(missing);
-      }
-      List<Message> sends =
-          protocol.next().map(batch -> host.step(List.of(), batch)).orElse(List.of());
-      protocol.acknowledge();
-      groups.request(protocol);
-      return sends;
-    }
-
-    @Override
-    List<Message> stepped(NodeState before, List<Fact> arrivals, StepResult result) {
-      hasStarted = true;
-      groups.withdrawTimers(result);
-      return result.sends();
-    }
-
-    @Override
-    public String toString() {
-      return List.of(stored, protocol, groups).toString();
-    }
+  /** Whether the step that has just run here is a joint step that this end coordinates. */
+  boolean coordinates() {
+    return false;
   }
 }

@@ -3,13 +3,14 @@ package dev.dedalus.simulation.network;
 import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
+import dev.dedalus.evaluate.PausedStep;
 import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.evaluate.TickListener;
-import dev.dedalus.evaluate.TimerRowChange;
+import dev.dedalus.gate.MissingSteps;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -18,9 +19,7 @@ import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,13 +37,10 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   private final StepFunctionCache functions;
   private final StepSettings stepSettings;
   private final int timerFirings;
-  private final int rowFirings;
-  private final boolean tracksRows;
   private final List<String> unkeyed;
   private final Choices random;
   private final Supplier<ClockReading> clock;
-  private final List<Timer> timers = new ArrayList<>();
-  private final Map<Fact, Timer> standing = new HashMap<>();
+  private final ArmedTimers timers;
   private final SortedMap<String, Long> sent = new TreeMap<>();
   private final SortedMap<String, Long> received = new TreeMap<>();
   private final SortedMap<String, Long> derived = new TreeMap<>();
@@ -63,6 +59,10 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   private Optional<List<Fact>> committed = Optional.empty();
 
   private Optional<String> awaited = Optional.empty();
+  private Optional<Open> open = Optional.empty();
+
+  /** A step that has paused between two levels. */
+  private record Open(StepFunction.OpenStep step, boolean isFirst, List<Fact> arrivals) {}
 
   /**
    * Creates a node that has not taken its first step.
@@ -90,8 +90,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     this.listener = listener;
     this.clock = () -> settings.clocks().read(settings.steps().shard(), node.logical());
     this.timerFirings = settings.timerFirings();
-    this.rowFirings = settings.rowFirings();
-    this.tracksRows = settings.tracksRows();
+    this.timers = new ArmedTimers(settings);
     this.unkeyed = functions.placement().unkeyedTimers(functions.placement().part(node.part()));
     this.state = function.start();
     arm(timerFirings);
@@ -99,24 +98,18 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
 
   /** Gives each periodic timer this many further firings. */
   void arm(int firings) {
-    if (firings > 0) {
-      unkeyed.forEach(timer -> timers.add(new Timer(new Fact(timer, Row.EMPTY), firings)));
-    }
+    unkeyed.forEach(timer -> timers.arm(new Fact(timer, Row.EMPTY), firings));
   }
 
   /** Lets one timer event arrive once. */
   void arm(Fact timer) {
-    timers.add(new Timer(timer, 1));
+    timers.arm(timer, 1);
   }
 
   /** Gives one further firing to each periodic timer and each row of a keyed timer. */
   void armAll() {
     arm(1);
-    for (Timer timer : standing.values()) {
-      if (timer.left++ == 0) {
-        timers.add(timer);
-      }
-    }
+    timers.armRows();
   }
 
   /** Loses the waiting messages, and all rows that are not durable. */
@@ -136,7 +129,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     }
     waiting.all().forEach(listener::lost);
     timers.clear();
-    standing.clear();
+    open = Optional.empty();
     List<Fact> kept = new ArrayList<>();
     for (Fact fact : committed.orElseGet(state::facts)) {
       if (keeps.test(fact.relation())) {
@@ -277,7 +270,9 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   }
 
   @Override
-  public void replay(List<StepBatch> batches) {
+  public void replay(MissingSteps steps) {
+    List<StepBatch> batches = new ArrayList<>();
+    steps.replay(batches::add);
     Placement placement = functions.placement();
     List<String> durable = KeptRelations.durable(placement, placement.part(node.part()));
     StepFunction cone = functions.forReplay(node, stepSettings);
@@ -285,7 +280,6 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     NodeState replayed =
         cone.start(
             rows.stream().filter(row -> durable.contains(row.relation())).toList(), _ -> true);
-    replayed = cone.step(replayed, List.of()).state();
     for (StepBatch batch : batches) {
       replayed = cone.step(replayed, List.of(), batch, _ -> false).state();
     }
@@ -403,11 +397,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   private List<Fact> some() {
     List<Fact> arrivals = new ArrayList<>(facts(waiting.some()));
     if (!timers.isEmpty() && (waiting.isEmpty() || random.nextInt(8) == 0)) {
-      Timer timer = timers.get(random.nextInt(timers.size()));
-      arrivals.add(timer.arrival);
-      if (--timer.left == 0) {
-        timers.remove(timer);
-      }
+      arrivals.add(timers.fire(random));
     }
     return arrivals;
   }
@@ -418,14 +408,39 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   }
 
   @Override
+  public PausedStep begin(List<Fact> arrivals) {
+    List<Fact> input = input(arrivals);
+    StepFunction.OpenStep step =
+        function.begin(state, input, listener.stepping(node, state, input, StepBatch.EMPTY));
+    open = Optional.of(new Open(step, !state.isStarted(), arrivals));
+    state = step.current();
+    return changes -> {
+      count(changes.stream().filter(change -> change.sign() > 0).toList());
+      return step.advance(changes);
+    };
+  }
+
+  private void count(List<StepBatch.Entry> entries) {
+    entries.forEach(entry -> received.merge(entry.relation(), 1L, Long::sum));
+  }
+
+  @Override
   public List<Message> step(List<Fact> arrivals, StepBatch batch) {
-    arrivals.forEach(fact -> received.merge(fact.relation(), 1L, Long::sum));
-    batch.entries().forEach(entry -> received.merge(entry.relation(), 1L, Long::sum));
-    NodeState before = state;
-    boolean first = !before.isStarted();
-    List<Fact> input = withClock(arrivals);
+    if (open.isPresent()) {
+      Open paused = open.get();
+      open = Optional.empty();
+      return stepped(
+          paused.isFirst(), paused.arrivals(), paused.step().complete(_ -> random.forgets()));
+    }
+    count(batch.entries());
+    boolean first = !state.isStarted();
+    List<Fact> input = input(arrivals);
     TickListener rows = listener.stepping(node, state, input, batch);
-    StepResult result = function.step(state, input, batch, fact -> random.forgets(), rows);
+    return stepped(
+        first, arrivals, function.step(state, input, batch, _ -> random.forgets(), rows));
+  }
+
+  private List<Message> stepped(boolean first, List<Fact> arrivals, StepResult result) {
     listener.evaluated(node, first, arrivals, result);
     state = result.state();
     awaited = awaited.filter(ready -> state.rows(ready).isEmpty());
@@ -434,14 +449,17 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     }
     List<Message> sends = gate == null ? result.sends() : gate.stepped(node, result, listener);
     if (keyed != null) {
-      sends = keyed.stepped(before, arrivals, result);
+      sends = keyed.stepped(result);
+      if (keyed.coordinates()) {
+        derived.merge(Cardinalities.JOINT_STEP, 1L, Long::sum);
+      }
     }
     if (committed.isPresent()) {
       sends = List.of();
     } else if (first && starts == 1) {
       initialSends = sends;
     }
-    result.standing().forEach(this::wait);
+    result.standing().forEach(timers::apply);
     steps++;
     ticks += result.counts().ticks();
     result.sends().forEach(message -> sent.merge(message.relation(), 1L, Long::sum));
@@ -450,10 +468,12 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     return sends;
   }
 
-  private List<Fact> withClock(List<Fact> arrivals) {
+  /** Counts the arrivals of a step, and adds the clock. */
+  private List<Fact> input(List<Fact> arrivals) {
+    arrivals.forEach(fact -> received.merge(fact.relation(), 1L, Long::sum));
     if (keyed != null) {
       return keyed
-          .clock(this, function.readsClock(), !arrivals.isEmpty())
+          .stepping(this, state, arrivals, function.readsClock())
           .map(reading -> reading.addedTo(arrivals))
           .orElse(arrivals);
     }
@@ -468,31 +488,5 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
 
   Cardinalities.NodeCounts counts() {
     return new Cardinalities.NodeCounts(steps, ticks, sent, received, derived);
-  }
-
-  /** Arms or cancels the timer for one row of a keyed timer. */
-  private void wait(TimerRowChange change) {
-    Fact row = new Fact(change.timer(), change.row());
-    Timer gone = standing.remove(row);
-    if (gone != null) {
-      timers.remove(gone);
-    }
-    if (change.stands() && tracksRows) {
-      Timer timer = new Timer(new Fact(change.timer(), change.key()), rowFirings);
-      standing.put(row, timer);
-      if (rowFirings > 0) {
-        timers.add(timer);
-      }
-    }
-  }
-
-  private static final class Timer {
-    private final Fact arrival;
-    private int left;
-
-    private Timer(Fact arrival, int left) {
-      this.arrival = arrival;
-      this.left = left;
-    }
   }
 }

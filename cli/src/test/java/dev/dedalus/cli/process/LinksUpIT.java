@@ -1,0 +1,59 @@
+package dev.dedalus.cli.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The gate pushes and logs events. Those of one key, and the reads of another, change a table of
+ * the coordinator, so they take joint steps with a link up.
+ */
+class LinksUpIT extends NumberingIT {
+  private static final String SAMPLING =
+      """
+        table sampled(n: int) keep max(n);
+        sampled(n)     :+ event(k, n, _), k == 0.
+        sampled(n + 1) :+ get(_, _, k), k == 2, newest(k, n).
+      }
+      """;
+
+  LinksUpIT() {
+    super("joint-decoupling");
+  }
+
+  @Override
+  String program() throws IOException {
+    String text = Files.readString(Path.of("..", PROGRAM));
+    return Files.writeString(
+            work.resolve("numbering.ded"), text.substring(0, text.lastIndexOf('}')) + SAMPLING)
+        .toString();
+  }
+
+  @Override
+  IntStream movedRules() {
+    return IntStream.concat(super.movedRules(), IntStream.of(27, 28));
+  }
+
+  @Override
+  String links() {
+    return ", \"divided\": [\"r27\", \"r28\"], \"pushed\": [\"event\", \"told\"]";
+  }
+
+  @Test
+  void onlyTheRowsThatEscapeTakeJointSteps() throws Exception {
+    try (Running running = start(2);
+        NumberingLoad load = new NumberingLoad(running)) {
+      assertEquals(1, load.add(1).get());
+      assertEquals(1, load.last(1).get());
+      assertEquals(1, load.last(2).get());
+      assertEquals(2, load.add(0).get());
+      assertEquals(2, load.last(0).get());
+      assertEquals(3, metric(running, "dedalus_joint_steps_total"));
+      NumberingLoad.requireStored(load.acknowledged(), temporary, NAME);
+    }
+  }
+}
