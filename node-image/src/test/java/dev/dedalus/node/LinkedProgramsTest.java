@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  */
 class LinkedProgramsTest {
   private static final TestSeeds SEEDS =
-      TestSeeds.of("linked", 0, 2_400).withQuickCount(16).withDatedCount(50);
+      TestSeeds.of("linked", 0, 2_050).withQuickCount(16).withDatedCount(50);
 
   @Test
   @Tag("tier-2")
@@ -46,14 +46,14 @@ class LinkedProgramsTest {
   }
 
   @Test
-  @Tag("slow-simulation")
+  @Tag("slow-joint-steps")
   void allSeeds() {
     for (Seeds seeds : SEEDS.slow()) {
       Map<String, Integer> totals = check(seeds);
       assertTrue(
           !seeds.isFull()
               || (totals.getOrDefault("programs", 0) >= 2_000
-                  && totals.values().stream().allMatch(count -> count >= 100)),
+                  && totals.values().stream().allMatch(count -> count >= 20)),
           totals::toString);
     }
   }

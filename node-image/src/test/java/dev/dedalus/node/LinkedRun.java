@@ -60,6 +60,10 @@ final class LinkedRun extends GateWorld {
   private final Map<String, GateProcess> processes = new TreeMap<>();
   private final SortedMap<String, Deque<Delivery>> connections = new TreeMap<>();
   private final List<Message> sent = new ArrayList<>();
+
+  /** The partitions that lack a committed step, where crashes are most revealing. */
+  private final Set<String> behind = new HashSet<>();
+
   private Placement placement;
   private long millis;
   private long incarnation = 1;
@@ -93,7 +97,7 @@ final class LinkedRun extends GateWorld {
     for (int round = 0; round < ROUNDS; round++) {
       boolean fires = random.nextInt(5) == 0 && unsplit.timerRows() <= INPUTS_MAX;
       List<Fact> inputs = fires ? advanceClock() : submit();
-      int starts = settle(random.nextInt(4) == 0 ? 0.04 : 0);
+      int starts = settle(random.nextInt(3) == 0 ? 0.01 : 0);
       unsplit.take(inputs, fires, new ClockReading(0, millis), starts > 0);
       check(starts, starts > 0);
       if (random.nextInt(ROUNDS) == 0) {
@@ -135,6 +139,7 @@ final class LinkedRun extends GateWorld {
 
   private void restart() throws IOException {
     connections.clear();
+    behind.clear();
     incarnation++;
     cancelPowerFailures();
     for (GateProcess process : processes.values()) {
@@ -194,6 +199,11 @@ final class LinkedRun extends GateWorld {
       jointSteps += kind == MessageKind.COMMIT ? 1 : 0;
       escapes += kind == MessageKind.WANT ? 1 : 0;
       pushes += kind == MessageKind.BATCH ? 1 : 0;
+      if (kind == MessageKind.COMMIT || kind == MessageKind.BATCH) {
+        behind.add(to);
+      } else if (kind == MessageKind.TAKEN) {
+        behind.remove(from.node.name());
+      }
       enqueue(from.node.name(), to, message);
     } else {
       sent.add(
@@ -218,7 +228,7 @@ final class LinkedRun extends GateWorld {
         cancelPowerFailures();
         return starts;
       } else {
-        happen(actions.get(random.nextInt(actions.size())), starts < 3 ? crashRate : 0);
+        happen(actions.get(random.nextInt(actions.size())), starts < 2 ? crashRate : 0);
       }
     }
     throw new AssertionError("the processes never become quiet");
@@ -227,7 +237,7 @@ final class LinkedRun extends GateWorld {
   private void happen(Action action, double crashRate) throws IOException, MalformedFrameException {
     GateProcess process = action.process();
     try {
-      if (random.nextDouble() >= crashRate) {
+      if (random.nextDouble() >= crashRate * (behind.contains(process.node.name()) ? 20 : 1)) {
         action.event().happen();
       } else if (random.nextBoolean()) {
         process.isDown = true;

@@ -129,7 +129,8 @@ class EscapeTestTest {
   void aRowThatLeadsToTooManyOthersEscapes() {
     test =
         of(
-            "w(k) :- pair(k, x, y), x < y, y < 0. one(k, x) :- a(_, _, k, _)," + " barred(x). pair(k, x, y) :- one(k, x), barred(y).");
+            "w(k) :- pair(k, x, y), x < y, y < 0. one(k, x) :- a(_, _, k, _),"
+                + " barred(x). pair(k, x, y) :- one(k, x), barred(y).");
     int side = (int) Math.sqrt(EscapeTest.CHANGES_MAX);
     IntStream.range(0, side - 1).forEach(x -> change(StepBatch.Kind.COMES, "barred", x));
     assertFalse(escapes("a", 1, 1));

@@ -163,7 +163,8 @@ class LinksUpTest {
   @Test
   void anOwnArrivalMustNotSendWhatAnotherPartitionSendsInTheSameStep() {
     String rules =
-        "age(g) :- put(_, _, _, g). note@o(k) :~ data(k, g), age(g)," + " other(o). note@o(%s) :~ put(_, _, k, g), other(o).";
+        "age(g) :- put(_, _, _, g). note@o(k) :~ data(k, g), age(g),"
+            + " other(o). note@o(%s) :~ put(_, _, k, g), other(o).";
     Step step = divide(move("r5"), "r5");
     assertEquals("S1", store(rules.formatted("g")).apply(step).refusedCondition(PARTITION));
     store(rules.formatted("k")).apply(step).apply(PARTITION);

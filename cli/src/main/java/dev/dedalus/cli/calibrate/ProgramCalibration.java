@@ -119,7 +119,10 @@ public final class ProgramCalibration {
     if (isFaulty(report)) {
       return Optional.of(report);
     }
-    var _ = measure(SATURATING, target, mix, times, progress);
+    if (isFaulty(measure(SATURATING, target, mix, times, progress))) {
+      progress.accept(
+          "fitting without " + SATURATING + " requests in flight, at which too many failed");
+    }
     return Optional.empty();
   }
 

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.cli.Outcome;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /** Every numbered request is a joint step here, so crashes fall into such steps. */
 class JointGateIT extends NumberingIT {
-  private static final String KAFKA = "optimizer/src/test/resources/dev/dedalus/failures/kafka.ded";
 
   JointGateIT() {
     super("joint-decoupling");
@@ -75,33 +72,5 @@ class JointGateIT extends NumberingIT {
     }
     NumberingLoad.requireStored(events, temporary, data().toString());
     continueFrom(events, start(0));
-  }
-
-  @Test
-  @Tag("slow-kills")
-  void aStoppedPartitionOfTheLeaderCausesAFailover() throws Exception {
-    Path steps =
-        Files.writeString(
-            work.resolve("kafka.json"),
-            """
-            [{"rewrite": "joint-decoupling", "component": "broker", "into": "views",
-              "rules": ["r9", "r10", "r11", "r12", "r13"]},
-             {"rewrite": "co-hash-partitioning", "component": "broker", "partitions": 2}]
-            """);
-    try (Running running = Running.start(temporary, "--steps", steps.toString(), KAFKA)) {
-      running.command().await(() -> areWritable(running), "writable keys");
-      long start = System.nanoTime();
-      running.signal("STOP", List.of("broker-0-1"));
-      running.command().await(() -> areWritable(running), "writable keys after the failover");
-      System.err.printf("failover in %d ms%n", (System.nanoTime() - start) / 1_000_000);
-      running.signal("CONT", List.of("broker-0-1"));
-    }
-  }
-
-  private static boolean areWritable(Running running) {
-    return IntStream.range(0, 8)
-        .mapToObj(key -> "{\"part\": \"p%d\", \"value\": \"AA==\"}".formatted(key))
-        .allMatch(body ->
-            running.status("/v1/requests/produce?timeout=1s", "application/json", body) == 200);
   }
 }

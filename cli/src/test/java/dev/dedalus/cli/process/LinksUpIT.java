@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -53,6 +56,28 @@ class LinksUpIT extends NumberingIT {
       assertEquals(2, load.add(0).get());
       assertEquals(2, load.last(0).get());
       assertEquals(3, metric(running, "dedalus_joint_steps_total"));
+      NumberingLoad.requireStored(load.acknowledged(), temporary, NAME);
+    }
+  }
+
+  @Test
+  @Tag("slow-kills")
+  void aStoppedPartitionStopsTheCoordinatorUntilItContinues() throws Exception {
+    try (Running running = start(2);
+        NumberingLoad load = new NumberingLoad(running)) {
+      assertEquals(1, load.add(1).get());
+      running.signal("STOP", List.of(PARTITION));
+      running.command().await(() -> metric(running, "dedalus_joint_silent") == 1, "a silence");
+      double steps = metric(running, "dedalus_steps_total");
+      List<CompletableFuture<Long>> flood =
+          IntStream.range(0, 500).mapToObj(i -> load.add(i % NumberingLoad.KEYS)).toList();
+      running
+          .command()
+          .await(() -> metric(running, "dedalus_arrivals_waiting") >= flood.size(), "the arrivals");
+      assertEquals(steps, metric(running, "dedalus_steps_total"));
+      assertEquals(0, metric(running, "dedalus_gate_batches_outstanding"));
+      running.signal("CONT", List.of(PARTITION));
+      assertEquals(flood.size(), flood.stream().map(CompletableFuture::join).distinct().count());
       NumberingLoad.requireStored(load.acknowledged(), temporary, NAME);
     }
   }

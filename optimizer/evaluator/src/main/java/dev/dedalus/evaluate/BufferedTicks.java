@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Holds the ticks of a step until it is certain that the step will not be repeated. */
-final class BufferedTicks implements TickListener {
+public final class BufferedTicks implements TickListener {
   private final List<Consumer<TickListener>> events = new ArrayList<>();
 
   @Override
@@ -29,7 +29,7 @@ final class BufferedTicks implements TickListener {
     events.clear();
   }
 
-  void replay(TickListener listener) {
+  public void replay(TickListener listener) {
     events.forEach(event -> event.accept(listener));
   }
 }

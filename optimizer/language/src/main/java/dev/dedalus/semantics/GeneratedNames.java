@@ -23,6 +23,9 @@ public final class GeneratedNames {
   /** Suffix for the outgoing messages that rules send without rows. */
   public static final String HEAD = "'head";
 
+  /** Follows the name of a table, for the rows that it retains for a filter at a joint gate. */
+  public static final String KEPT = "'kept";
+
   private static final String BEST = "'best";
   private static final String TOP = "'top";
   private static final String NEW = "'new";

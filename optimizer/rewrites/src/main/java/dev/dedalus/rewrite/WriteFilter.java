@@ -43,7 +43,7 @@ record WriteFilter(Relation kept, Rule keeping, List<List<BodyItem>> conditions)
     Rule retention = declared.getFirst();
     Relation kept =
         new Relation(
-            table.name() + "'kept::" + split.part().name(),
+            table.name() + GeneratedNames.KEPT + "::" + split.part().name(),
             Relation.Kind.LOCAL,
             table.columns(),
             Optional.empty());

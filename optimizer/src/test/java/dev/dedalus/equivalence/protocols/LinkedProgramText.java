@@ -39,6 +39,7 @@ public final class LinkedProgramText {
           "put(c, id, k, v)",
           "put(c, id, k, v)",
           "get(c, id, k)",
+          "raise(c, id, k)",
           "raise(c, id, x)",
           "bar(c, id, x)");
 

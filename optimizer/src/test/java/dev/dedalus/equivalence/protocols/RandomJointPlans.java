@@ -1,5 +1,6 @@
 package dev.dedalus.equivalence.protocols;
 
+import dev.dedalus.analysis.GateDataflow;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Replay;
@@ -87,10 +88,19 @@ public final class RandomJointPlans implements SearchContext {
       case 2 ->
           step.withLinks(
               new Step.Links(links.divided(), links.pushed(), toggled(links.routed(), channel)));
+      case 3 -> step.withLinks(new Step.Links(links.divided(), events(gated), links.routed()));
       default ->
           step.withLinks(
               new Step.Links(links.divided(), toggled(links.pushed(), channel), links.routed()));
     };
+  }
+
+  private static List<String> events(Replay gated) {
+    Gate gate = gated.placement().gates().getFirst();
+    return gate.channels().stream()
+        .filter(GateDataflow.of(gated.placement(), gate)::isEvent)
+        .map(channel -> channel.substring(gate.from().length() + 2))
+        .toList();
   }
 
   private static List<String> toggled(List<String> names, String name) {

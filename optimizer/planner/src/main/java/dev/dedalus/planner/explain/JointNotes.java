@@ -10,6 +10,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Rule;
@@ -46,7 +47,7 @@ final class JointNotes {
     JointNotes notes = new JointNotes(shown, gate);
     List<String> paragraphs = new ArrayList<>();
     gate.channels().stream()
-        .filter(channel -> !gate.pushed().contains(channel))
+        .filter(channel -> gate.isJointLink(channel) && !channel.contains(GeneratedNames.KEPT))
         .flatMap(channel -> notes.cause(channel).stream())
         .distinct()
         .forEach(paragraphs::add);

@@ -59,10 +59,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   private Optional<List<Fact>> committed = Optional.empty();
 
   private Optional<String> awaited = Optional.empty();
-  private Optional<Open> open = Optional.empty();
-
-  /** A step that has paused between two levels. */
-  private record Open(StepFunction.OpenStep step, boolean isFirst, List<Fact> arrivals) {}
+  private Optional<OpenSimulatedStep> open = Optional.empty();
 
   /**
    * Creates a node that has not taken its first step.
@@ -409,15 +406,9 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
 
   @Override
   public PausedStep begin(List<Fact> arrivals) {
-    List<Fact> input = input(arrivals);
-    StepFunction.OpenStep step =
-        function.begin(state, input, listener.stepping(node, state, input, StepBatch.EMPTY));
-    open = Optional.of(new Open(step, !state.isStarted(), arrivals));
-    state = step.current();
-    return changes -> {
-      count(changes.stream().filter(change -> change.sign() > 0).toList());
-      return step.advance(changes);
-    };
+    open = Optional.of(new OpenSimulatedStep(function, state, arrivals, input(arrivals)));
+    state = open.get().current();
+    return open.get();
   }
 
   private void count(List<StepBatch.Entry> entries) {
@@ -427,10 +418,13 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   @Override
   public List<Message> step(List<Fact> arrivals, StepBatch batch) {
     if (open.isPresent()) {
-      Open paused = open.get();
+      OpenSimulatedStep paused = open.get();
       open = Optional.empty();
+      count(paused.received.stream().filter(change -> change.sign() > 0).toList());
       return stepped(
-          paused.isFirst(), paused.arrivals(), paused.step().complete(_ -> random.forgets()));
+          !paused.before.isStarted(),
+          paused.arrivals,
+          paused.complete(node, listener, _ -> random.forgets()));
     }
     count(batch.entries());
     boolean first = !state.isStarted();
