@@ -52,7 +52,7 @@ final class GateSimulation extends GateWorld {
   private final SplittableRandom random;
   private final double crashRate;
 
-  /** A joint step takes more actions than a batch, and leaves less time for overlapping passes. */
+  /** A joint step takes more actions than a batch, so such a run is denser and shorter. */
   private final int pace;
 
   private final GateHistory history = new GateHistory();
@@ -97,7 +97,7 @@ final class GateSimulation extends GateWorld {
    */
   void run() throws IOException, MalformedFrameException {
     deploy(Optional.empty());
-    for (; millis < BUSY_MILLIS / pace; millis++) {
+    for (; millis < BUSY_MILLIS / Math.sqrt(pace); millis++) {
       if (random.nextInt(40) == 0) {
         speeds.clear();
       }
@@ -237,7 +237,7 @@ final class GateSimulation extends GateWorld {
             new Cut(
                 millis,
                 migrates,
-                !skipsDrain || millis >= BUSY_MILLIS / pace,
+                !skipsDrain || millis >= BUSY_MILLIS / Math.sqrt(pace),
                 new ArrayList<>(processes)));
   }
 

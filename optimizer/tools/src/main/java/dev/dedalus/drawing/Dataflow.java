@@ -39,9 +39,6 @@ record Dataflow(List<Box> boxes, List<Wire> wires) {
   }
 
   private static Optional<Gate> gateOf(CostedPlacement costed, Route route) {
-    return costed
-        .placement()
-        .gateAt(route.from())
-        .filter(gate -> gate.channels().contains(route.relation()));
+    return costed.placement().gateAt(route.from()).filter(gate -> gate.carries(route.relation()));
   }
 }

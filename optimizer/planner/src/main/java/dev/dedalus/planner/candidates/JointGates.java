@@ -86,6 +86,9 @@ public final class JointGates implements RewriteFamily {
         .probe(from, plain)
         .flatMap(gated -> {
           Step step = cut.withChannels(plain, gated.placement());
+          if (!step.links().pushed().isEmpty() && !search.mayTry(KeyedGates.REWRITE)) {
+            return Optional.empty();
+          }
           return step.equals(plain) ? Optional.of(gated) : search.probe(from, step);
         });
   }

@@ -149,7 +149,7 @@ public final class ObstacleSearch {
 
   /** Says why rare events are no joint steps, if a rule lets the clock alone have an effect. */
   private Optional<String> jointGate(Loads loads) {
-    if (task.goals().disabled().contains(JointGates.REWRITE) || !placement.readsClock(part)) {
+    if (!task.allowsJointGates() || !placement.readsClock(part)) {
       return Optional.empty();
     }
     boolean hasRareRules =

@@ -12,6 +12,7 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.plan.Workload;
+import dev.dedalus.planner.candidates.JointGates;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
@@ -40,6 +41,12 @@ public record PlanningProblem(
   public PlanningProblem(
       CheckedProgram program, Workload workload, Goals goals, CancellationToken cancellation) {
     this(program, workload, goals, MachineProfile.SHIPPED, cancellation);
+  }
+
+  /** A program that can be sharded needs no joint gate, and its shards fail separately. */
+  boolean allowsJointGates() {
+    return !goals.disabled().contains(JointGates.REWRITE)
+        && (goals.shards().shardedCounts().isEmpty() || !ShardSearch.isAllowed(this));
   }
 
   /**

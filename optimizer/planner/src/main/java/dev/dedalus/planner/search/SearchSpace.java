@@ -6,6 +6,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.plan.RequestPaths;
+import dev.dedalus.planner.candidates.JointGates;
 import dev.dedalus.planner.candidates.Phase;
 import dev.dedalus.planner.candidates.Relays;
 import dev.dedalus.planner.candidates.SearchContext;
@@ -33,6 +34,7 @@ import java.util.function.Consumer;
 final class SearchSpace implements SearchContext {
   private final PlanningProblem task;
   private final SearchLimits limits;
+  private final boolean mayJoin;
   private final Refusals refusals = new Refusals();
   private final Set<String> relays = new TreeSet<>();
   private final Map<List<Step>, SearchState> known = new HashMap<>();
@@ -41,6 +43,7 @@ final class SearchSpace implements SearchContext {
   SearchSpace(PlanningProblem task, SearchLimits limits) {
     this.task = task;
     this.limits = limits;
+    this.mayJoin = task.allowsJointGates();
   }
 
   Refusals refusals() {
@@ -64,7 +67,8 @@ final class SearchSpace implements SearchContext {
   private boolean isAllowed(String rewrite) {
     return task.rewritesRules()
         && RewriteCatalogue.find(rewrite).isPresent()
-        && !task.goals().disabled().contains(rewrite);
+        && !task.goals().disabled().contains(rewrite)
+        && (mayJoin || !rewrite.equals(JointGates.REWRITE));
   }
 
   /** The search state of the unoptimized program. */
