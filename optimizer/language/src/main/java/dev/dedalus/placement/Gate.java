@@ -79,7 +79,7 @@ public record Gate(
    * @param pushed the events among the gate's channels that need no joint step
    * @param guarded the relations of the partitions that a pushed step must not change
    */
-  public record Links(SortedSet<String> up, SortedSet<String> pushed, SortedSet<String> guarded) {
+  public record Links(Set<String> up, Set<String> pushed, Set<String> guarded) {
     public static final Links NONE = new Links(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
 
     public Links {
@@ -125,7 +125,7 @@ public record Gate(
   }
 
   /** The channels whose changes the upstream node can commit before they are applied. */
-  public SortedSet<String> pushed() {
+  public Set<String> pushed() {
     return isJoint() ? links.pushed() : channels;
   }
 

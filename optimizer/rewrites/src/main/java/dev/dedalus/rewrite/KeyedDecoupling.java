@@ -13,6 +13,7 @@ import dev.dedalus.semantics.Relation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -184,7 +185,7 @@ final class KeyedDecoupling implements Rewrite.GatedDecoupling {
    * The tables of a gate, its channels without columns, and those with an empty key in the step.
    */
   static SortedSet<String> broadcast(Placement gated, Gate gate, Step step) {
-    SortedSet<String> broadcast =
+    NavigableSet<String> broadcast =
         new TreeSet<>(StandingRelations.of(gated, gate, Set.of()).tables());
     gate.channels().stream()
         .filter(channel -> Objects.requireNonNull(gated.generated().get(channel)).arity() == 0)
