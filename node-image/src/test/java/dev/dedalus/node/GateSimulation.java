@@ -37,6 +37,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class GateSimulation extends GateWorld {
   private static final int BUSY_MILLIS = 500;
+  private static final int STALL_MILLIS = 2_000;
   private static final int MILLIS_MAX = 10_000;
   private static final int QUIET_MILLIS = 60;
   private static final int ACTIONS_PER_MILLI = 4;
@@ -109,9 +110,24 @@ final class GateSimulation extends GateWorld {
     processes.forEach(GateSimulation::cancelPowerFailure);
     settle();
     requireProgress(history.open(incarnation).isEmpty(), "requests are unanswered");
+    if (placement.gates().stream().anyMatch(Gate::isJoint)) {
+      recoverSlowly();
+    }
     beginCut(false);
     settle();
     history.check();
+  }
+
+  /** The processes look silent to each other, and only one of them gets a request afterwards. */
+  private void recoverSlowly() throws IOException, MalformedFrameException {
+    restart();
+    for (int i = random.nextInt(20); i > 0; i--) {
+      var _ = act(true);
+    }
+    millis += STALL_MILLIS;
+    submit(kind.requests().get(random.nextInt(kind.requests().size())));
+    settle();
+    requireProgress(history.open(incarnation).isEmpty(), "a slow recovery never ends");
   }
 
   private static void cancelPowerFailure(GateProcess process) {

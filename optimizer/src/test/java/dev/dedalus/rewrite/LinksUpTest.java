@@ -108,6 +108,14 @@ class LinksUpTest {
   }
 
   @Test
+  void aWriteThatBreaksATiePassesTheFilter() {
+    for (String extreme : List.of("max(g); t(g, k)", "min(g); t(-g, -k)")) {
+      String rules = "table t(g: int, x: int) keep %s :- put(_, _, k, g).".formatted(extreme);
+      assertSameOutcome(store(rules).apply(divide(move("r5"), "r5")));
+    }
+  }
+
+  @Test
   void theCoordinatorAssemblesMessagesAndAggregatesAcrossKeys() {
     for (String head :
         List.of("keys@o(g | k)", "note@o(count(k))", "note@o(count(*))", "note@o(g)")) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * the coordinator, so they take joint steps with a link up.
  */
 class LinksUpIT extends NumberingIT {
+  private static final String JOINT_STEPS = "dedalus_joint_steps_total";
   private static final String SAMPLING =
       """
         table sampled(n: int) keep max(n);
@@ -36,14 +37,15 @@ class LinksUpIT extends NumberingIT {
         .toString();
   }
 
+  /** The added rules have high ids, because each {@code else} before them doubles a rule. */
   @Override
   IntStream movedRules() {
-    return IntStream.concat(super.movedRules(), IntStream.of(27, 28));
+    return IntStream.concat(super.movedRules(), IntStream.of(35, 36));
   }
 
   @Override
   String links() {
-    return ", \"divided\": [\"r27\", \"r28\"], \"pushed\": [\"event\", \"told\"]";
+    return ", \"divided\": [\"r35\", \"r36\"], \"pushed\": [\"event\", \"told\"]";
   }
 
   @Test
@@ -51,11 +53,20 @@ class LinksUpIT extends NumberingIT {
     try (Running running = start(2);
         NumberingLoad load = new NumberingLoad(running)) {
       assertEquals(1, load.add(1).get());
+      double first = metric(running, JOINT_STEPS);
       assertEquals(1, load.last(1).get());
+      assertEquals(first, metric(running, JOINT_STEPS));
+
       assertEquals(1, load.last(2).get());
+      assertEquals(first + 1, metric(running, JOINT_STEPS));
+
+      // The coordinator already has the number 2, so the filter drops this write.
       assertEquals(2, load.add(0).get());
-      assertEquals(2, load.last(0).get());
-      assertEquals(3, metric(running, "dedalus_joint_steps_total"));
+      assertEquals(first + 1, metric(running, JOINT_STEPS));
+
+      assertEquals(3, load.add(0).get());
+      assertEquals(3, load.last(0).get());
+      assertEquals(first + 2, metric(running, JOINT_STEPS));
       NumberingLoad.requireStored(load.acknowledged(), temporary, NAME);
     }
   }
@@ -69,13 +80,14 @@ class LinksUpIT extends NumberingIT {
       running.signal("STOP", List.of(PARTITION));
       running.command().await(() -> metric(running, "dedalus_joint_silent") == 1, "a silence");
       double steps = metric(running, "dedalus_steps_total");
+      double outstanding = metric(running, "dedalus_gate_batches_outstanding");
       List<CompletableFuture<Long>> flood =
           IntStream.range(0, 500).mapToObj(i -> load.add(i % NumberingLoad.KEYS)).toList();
       running
           .command()
           .await(() -> metric(running, "dedalus_arrivals_waiting") >= flood.size(), "the arrivals");
       assertEquals(steps, metric(running, "dedalus_steps_total"));
-      assertEquals(0, metric(running, "dedalus_gate_batches_outstanding"));
+      assertEquals(outstanding, metric(running, "dedalus_gate_batches_outstanding"));
       running.signal("CONT", List.of(PARTITION));
       assertEquals(flood.size(), flood.stream().map(CompletableFuture::join).distinct().count());
       NumberingLoad.requireStored(load.acknowledged(), temporary, NAME);

@@ -109,16 +109,20 @@ public final class KeyedDownstreamEnd implements GateEnd {
     if (mismatch != null) {
       throw mismatch;
     }
+    answerPing();
+    if (protocol.mayCommit()) {
+      commit();
+    }
+    return next();
+  }
+
+  private void answerPing() {
     // After a replay, another end answers the ping.
     if (heartbeats.isPresent() && !protocol.isRecovering()) {
       long now = context.clock().nanos();
       heartbeats.get().advance(now);
       isSilent = heartbeats.get().isSilent(now);
     }
-    if (protocol.mayCommit()) {
-      commit();
-    }
-    return next();
   }
 
   private Optional<StepBatch> next() {
@@ -204,7 +208,12 @@ public final class KeyedDownstreamEnd implements GateEnd {
 
   @Override
   public void endPass() {
+    boolean wasRecovering = protocol.isRecovering();
     protocol.acknowledge();
+    if (wasRecovering) {
+      // A coordinator that has waited too long sends nothing more until it has the answer.
+      answerPing();
+    }
   }
 
   @Override
