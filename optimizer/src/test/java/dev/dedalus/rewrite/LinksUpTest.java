@@ -109,9 +109,21 @@ class LinksUpTest {
 
   @Test
   void aWriteThatBreaksATiePassesTheFilter() {
-    for (String extreme : List.of("max(g); t(g, k)", "min(g); t(-g, -k)")) {
-      String rules = "table t(g: int, x: int) keep %s :- put(_, _, k, g).".formatted(extreme);
-      assertSameOutcome(store(rules).apply(divide(move("r5"), "r5")));
+    for (String column : List.of("k", "-k")) {
+      String rules =
+          """
+          table t(a: int, g: int, x: int) key (a) keep max(g);
+          t(0, g, %s) :- put(_, _, k, g).
+          done@c(id, x) :~ raise(c, id, _), t(_, _, x).
+          """
+              .formatted(column);
+      store(rules)
+          .apply(divide(move("r5", "r6"), "r5"))
+          .apply(PARTITION)
+          .assertSameOutcome(
+              List.of(call(0, "put", 1, 3, 4)),
+              List.of(call(0, "put", 2, 5, 4)),
+              List.of(call(0, "raise", 3, 0)));
     }
   }
 

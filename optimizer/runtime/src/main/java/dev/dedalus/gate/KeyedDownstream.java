@@ -299,7 +299,7 @@ public final class KeyedDownstream<A> {
     }
   }
 
-  /** Whether a joint step is under way here, or is among the received messages. */
+  /** Whether a joint step is in flight here, or is among the received messages. */
   public boolean expectsJointStep() {
     return queuedJoins > 0 || isFrozen();
   }
