@@ -164,7 +164,7 @@ final class GateProcess implements MemoryTransport, DurabilityBarrier, PausableN
             List.of(mutation.executor(executor)),
             factory.gateRows(),
             new NetworkMessageSender(settings, relations, this, (_, _) -> {}, counters),
-            simulation::nanos,
+            simulation.clockOf(placement, node),
             counters,
             this);
     hasWork = true;

@@ -26,6 +26,8 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Random programs with random placements at a joint gate are certified, and agree with their
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.Test;
 class LinkedProgramsTest {
   private static final TestSeeds SEEDS =
       TestSeeds.of("linked", 0, 2_050).withQuickCount(16).withDatedCount(50);
+  private static final int TRAP_SEEDS = 40;
 
   @Test
   @Tag("tier-2")
@@ -43,6 +46,21 @@ class LinkedProgramsTest {
     assertTrue(
         totals.getOrDefault("escapes", 0) > 0 && totals.getOrDefault("pushed batches", 0) > 0,
         totals::toString);
+  }
+
+  @ParameterizedTest
+  @EnumSource(JointTrap.class)
+  @Tag("tier-2")
+  void theTrapsAgreeWithTheirUnsplitForms(JointTrap trap) throws Exception {
+    List<Replay> plans = List.of(trap.plan(2), trap.plan(3));
+    plans.forEach(plan -> Certificates.assertHolds(plan.steps(), plan.placement()));
+    int replays = 0;
+    for (long seed = 0; seed < TRAP_SEEDS; seed++) {
+      LinkedRun run = new LinkedRun(plans.stream().map(Replay::placement).toList(), seed);
+      run.run();
+      replays += run.replays;
+    }
+    assertTrue(replays > 0 || !plans.getFirst().placement().gates().getFirst().isLogged());
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.dedalus.node;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.gate.MessageKind;
@@ -47,6 +46,7 @@ final class LinkedRun extends GateWorld {
   private static final int INPUTS_MAX = 3;
   private static final int VALUES = 4;
   private static final int EVENTS_MAX = 20_000;
+  private static final int EARLY_EVENTS_MAX = 8;
 
   int crashes;
   int jointSteps;
@@ -96,9 +96,12 @@ final class LinkedRun extends GateWorld {
     deploy(Optional.empty());
     for (int round = 0; round < ROUNDS; round++) {
       boolean fires = random.nextInt(5) == 0 && unsplit.timerRows() <= INPUTS_MAX;
-      List<Fact> inputs = fires ? advanceClock() : submit();
+      List<Fact> inputs = fires ? advanceClock() : submit(INPUTS_MAX);
+      long begin = millis;
+      boolean hasLate = !fires && inputs.size() < INPUTS_MAX && random.nextBoolean();
+      List<Fact> late = hasLate ? submitLate() : List.of();
       int starts = settle(random.nextInt(3) == 0 ? 0.01 : 0);
-      unsplit.take(inputs, fires, new ClockReading(0, millis), starts > 0);
+      unsplit.take(new UnsplitOutcomes.Round(inputs, late, fires, begin, starts > 0));
       check(starts, starts > 0);
       if (random.nextInt(ROUNDS) == 0) {
         placement = plans.get(random.nextInt(plans.size()));
@@ -162,10 +165,20 @@ final class LinkedRun extends GateWorld {
         .toList();
   }
 
-  private List<Fact> submit() {
+  /** Adds a request a millisecond later, while the earlier ones are in progress. */
+  private List<Fact> submitLate() throws IOException, MalformedFrameException {
+    for (int i = random.nextInt(EARLY_EVENTS_MAX); i > 0 && !actions().isEmpty(); i--) {
+      List<Action> actions = actions();
+      actions.get(random.nextInt(actions.size())).event().happen();
+    }
+    millis++;
+    return submit(1);
+  }
+
+  private List<Fact> submit(int most) {
     List<Fact> inputs = new ArrayList<>();
     List<Request> kinds = placement.program().requests();
-    for (int i = random.nextInt(INPUTS_MAX); i >= 0; i--) {
+    for (int i = random.nextInt(most); i >= 0; i--) {
       Relation relation =
           placement
               .program()

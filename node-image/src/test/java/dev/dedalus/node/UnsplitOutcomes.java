@@ -80,37 +80,49 @@ final class UnsplitOutcomes {
   }
 
   /**
-   * Takes the inputs of a round.
+   * Concurrent inputs.
    *
+   * @param late those that arrive a millisecond after the others. Their steps and all later ones
+   *     must read the later time.
    * @param firesRows whether the rows of keyed timers are due as well
    * @param mayLose whether a crash may have lost any of them
    */
-  void take(List<Fact> inputs, boolean firesRows, ClockReading clock, boolean mayLose) {
+  record Round(
+      List<Fact> inputs, List<Fact> late, boolean firesRows, long millis, boolean mayLose) {}
+
+  void take(Round round) {
     List<Run> next = new ArrayList<>();
     for (Run run : runs) {
-      Map<Fact, Fact> open = new LinkedHashMap<>(firesRows ? run.timers() : Map.of());
-      inputs.forEach(input -> open.put(input, input));
-      explore(run, open, clock, mayLose, next);
+      Map<Fact, Fact> open = new LinkedHashMap<>(round.firesRows() ? run.timers() : Map.of());
+      round.inputs().forEach(input -> open.put(input, input));
+      round.late().forEach(input -> open.put(input, input));
+      explore(run, open, round, round.millis(), next);
     }
     runs = next;
   }
 
-  private void explore(
-      Run run, Map<Fact, Fact> open, ClockReading clock, boolean mayLose, List<Run> ends) {
-    if (open.isEmpty() || mayLose) {
+  private void explore(Run run, Map<Fact, Fact> open, Round round, long millis, List<Run> ends) {
+    if (open.isEmpty() || round.mayLose()) {
       ends.add(run);
     }
     List<Fact> all = List.copyOf(open.keySet());
+    long latest = round.millis() + (round.late().isEmpty() ? 0 : 1);
     for (int subset = 1; subset < 1 << all.size(); subset++) {
-      Map<Fact, Fact> rest = new LinkedHashMap<>(open);
+      Map<Fact, Fact> others = new LinkedHashMap<>(open);
       Set<Fact> arrivals = new LinkedHashSet<>();
       BitSet.valueOf(new long[] {subset}).stream()
-          .forEach(i -> arrivals.add(rest.remove(all.get(i))));
+          .forEach(i -> arrivals.add(others.remove(all.get(i))));
       List<Fact> taken = List.copyOf(arrivals);
-      StepResult result =
-          function.step(run.state(), function.readsClock() ? clock.addedTo(taken) : taken);
-      result.standing().forEach(change -> rest.remove(new Fact(change.timer(), change.row())));
-      explore(run.then(result), rest, clock, mayLose, ends);
+      boolean mayBeEarly = function.readsClock() && Collections.disjoint(taken, round.late());
+      for (long now = mayBeEarly ? millis : latest; now <= latest; now++) {
+        StepResult result =
+            function.step(
+                run.state(),
+                function.readsClock() ? new ClockReading(0, now).addedTo(taken) : taken);
+        Map<Fact, Fact> rest = new LinkedHashMap<>(others);
+        result.standing().forEach(change -> rest.remove(new Fact(change.timer(), change.row())));
+        explore(run.then(result), rest, round, now, ends);
+      }
     }
   }
 

@@ -69,6 +69,13 @@ class JointDecouplingTest {
   }
 
   @Test
+  void onlyOneHalfMaySendAMessage() {
+    String rules =
+        "note@o(e) :~ elect(_, _, e), other(o). note@o(e) :~ mark(_, _), epoch(e), other(o).";
+    assertEquals("S1", marks(rules).refusedCondition(move("r7")));
+  }
+
+  @Test
   void onlyElapsedNeedsBarriers() {
     String stamp = "mark(p, t) :+ ack(_, _, p, _, _), self::clock(%s).";
     assertFalse(hasBarriers(marks(stamp.formatted("t, _")).apply(move()).apply(PARTITION)));
