@@ -116,6 +116,7 @@ nav:
       - Write-ahead log: internals/wal.md
       - Gates: internals/gates.md
       - Joint steps: internals/joint-steps.md
+      - Reliable channels: internals/reliable-channels.md
       - Crash recovery: internals/recovery.md
       - Correctness of live migration: internals/migration.md
       - Stored formats: internals/formats.md

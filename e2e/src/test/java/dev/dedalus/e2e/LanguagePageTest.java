@@ -53,12 +53,12 @@ class LanguagePageTest {
         results.add(TestRunner.run(Placement.asWritten(program), test, 1, 50, seed -> {}));
       }
     }
-    assertEquals(7, results.size());
+    assertEquals(8, results.size());
     results.forEach(result -> assertEquals(Optional.empty(), result.failure(), result.name()));
   }
 
   @Test
   void thereAreExamples() {
-    assertEquals(14, examples().size());
+    assertEquals(16, examples().size());
   }
 }

@@ -3,11 +3,13 @@ package dev.dedalus.node;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.evaluate.SendGuard;
 import dev.dedalus.health.Log;
+import dev.dedalus.placement.RouterSignals;
 import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.quota.HeapGauge;
 import dev.dedalus.quota.NodeQuota;
 import dev.dedalus.quota.SendingQuota;
 import dev.dedalus.quota.Usage;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.StoredAnswers;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.QuotaQuery;
@@ -18,9 +20,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Measures a node's memory and disk for its {@link NodeQuota}. The node's thread measures the
@@ -38,6 +42,7 @@ final class QuotaMonitor implements AutoCloseable {
   private final NodeQuota quota;
   private final SendingQuota sending = new SendingQuota();
   private final List<String> answerTables;
+  private final List<String> signals;
 
   /** The size of the node's files plus the free space; negative until it has been measured. */
   private volatile long capacityBytes = -1;
@@ -50,6 +55,7 @@ final class QuotaMonitor implements AutoCloseable {
     this.wal = wal;
     this.answerTables =
         StoredAnswers.tables(settings.placement().program(), settings.node().component());
+    this.signals = RouterSignals.of(settings.placement().part(settings.node().part()));
     this.quota =
         new NodeQuota(
             heapBytes, wal.isPresent(), !answerTables.isEmpty(), settings.routers(), registry, log);
@@ -134,7 +140,17 @@ final class QuotaMonitor implements AutoCloseable {
     }
     measure(steps);
     return Optional.of(
-        quota.grant(router, query, TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
+        quota
+            .grant(router, query, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
+            .with(signals(steps)));
+  }
+
+  private Set<QuotaGrant.Signal> signals(StepLoop steps) {
+    return signals.stream()
+        .filter(steps::holds)
+        .map(name ->
+            name.equals(Relation.LEADS) ? QuotaGrant.Signal.LEADS : QuotaGrant.Signal.BACKLOGGED)
+        .collect(Collectors.toSet());
   }
 
   /** Adds the exceeded quotas and the needed memory. Any thread may call this method. */

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The step loop of a node, independent of network and threads. A pass runs one step for each hosted
@@ -449,6 +450,11 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
       }
     }
     return size;
+  }
+
+  /** Returns whether a relation has a row in some shard. */
+  boolean holds(String relation) {
+    return Stream.of(shards).anyMatch(shard -> shard.holds(relation));
   }
 
   /** Publishes the metrics that are too expensive to update in every step. */

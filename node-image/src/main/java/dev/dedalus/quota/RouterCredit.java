@@ -3,8 +3,12 @@ package dev.dedalus.quota;
 import dev.dedalus.transport.AnswerCredit;
 import dev.dedalus.transport.AnswerCredit.Priority;
 import dev.dedalus.transport.QuotaGrant;
+import dev.dedalus.transport.QuotaGrant.Signal;
 import dev.dedalus.transport.QuotaQuery;
+import dev.dedalus.value.Value.NodeValue;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +69,11 @@ public final class RouterCredit {
   private long smallestGrantBytes;
   private @Nullable String exceeded;
   private boolean lacksQuorum;
+  private @Nullable String backlogged;
+
+  /** The instance that claims to lead, by component. */
+  private final Map<String, Integer> leaders = new HashMap<>();
+
   private final AnswerAccounts answers = new AnswerAccounts();
 
   /** The number of the latest query to any node, and the least that each node should answer. */
@@ -100,6 +109,16 @@ public final class RouterCredit {
   /** Returns which node's quota is exceeded and by what, or null if none is. */
   public @Nullable String exceeded() {
     return exceeded;
+  }
+
+  /** Returns a node with a reliable channel at its limit, or null if there is none. */
+  @Nullable String backlogged() {
+    return backlogged;
+  }
+
+  /** Returns the instance that has last begun to derive {@code self::leads()}, or null. */
+  @Nullable Integer leader(String component) {
+    return leaders.get(component);
   }
 
   /**
@@ -229,6 +248,25 @@ public final class RouterCredit {
       }
     }
     summarizeHeadroom();
+    summarizeSignals();
+  }
+
+  private void summarizeSignals() {
+    backlogged = null;
+    leaders.clear();
+    Map<String, Long> since = new HashMap<>();
+    for (Account account : accounts) {
+      if (account.signals(Signal.BACKLOGGED)) {
+        backlogged = account.node.name();
+      }
+      NodeValue instance = account.node.logical();
+      if (account.signals(Signal.LEADS)
+          && !account.isDown()
+          && account.leadsMillis > since.getOrDefault(instance.component(), NEVER)) {
+        since.put(instance.component(), account.leadsMillis);
+        leaders.put(instance.component(), instance.ordinal());
+      }
+    }
   }
 
   /** A silent node does not delay the news from the others, which have the same rows. */
@@ -265,6 +303,9 @@ public final class RouterCredit {
     private long answeredMillis = NEVER;
     private long triedMillis = NEVER;
 
+    /** When the node began to claim the lead. A deposed leader may not know of its successor. */
+    private long leadsMillis = NEVER;
+
     /** When the oldest query that has no answer was attempted. */
     private long pendingMillis = NEVER;
 
@@ -289,6 +330,7 @@ public final class RouterCredit {
     }
 
     void answered(QuotaGrant answer) {
+      leadsMillis = grant.signals().contains(Signal.LEADS) ? leadsMillis : nowMillis;
       grant = answer;
       answersAtGrant = answersAtQuery;
       answeredQuery = pendingQuery;
@@ -320,7 +362,10 @@ public final class RouterCredit {
       if (ignored) {
         return nowMillis - triedMillis >= POLL_MILLIS;
       }
-      return nowMillis - triedMillis >= (grant.bytes() <= 0 ? BLOCKED_POLL_MILLIS : POLL_MILLIS)
+      return nowMillis - triedMillis
+              >= (grant.bytes() <= 0 || signals(Signal.BACKLOGGED)
+                  ? BLOCKED_POLL_MILLIS
+                  : POLL_MILLIS)
           || settled - grant.settled() > (waiting ? 0 : Math.max(0, grant.bytes()) / 4)
           || answeredQuery < wantedQuery
           || haveAnswersGrown(waiting);
@@ -339,6 +384,10 @@ public final class RouterCredit {
       } else if (isValid() && !ignored && grant.answers().isPresent()) {
         answers.limit(grant.answers().get(), isSilent() ? answers.settledBytes() : answersAtGrant);
       }
+    }
+
+    boolean signals(Signal signal) {
+      return isValid() && grant.signals().contains(signal);
     }
 
     boolean isDown() {

@@ -40,6 +40,28 @@ public final class ShardCredit {
     return null;
   }
 
+  /** Returns a node with a reliable channel at its limit, or null if there is none. */
+  public @Nullable String backlogged() {
+    for (Hosts each : hosts) {
+      String node = each.credit().backlogged();
+      if (node != null) {
+        return node;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the instance of a component that claims to lead, or else the given one. */
+  public int leaderOr(String component, int instance) {
+    for (Hosts each : hosts) {
+      Integer leader = each.credit().leader(component);
+      if (leader != null) {
+        return leader;
+      }
+    }
+    return instance;
+  }
+
   /** Returns whether a request may be sent. A shard's only request may exceed the shard's share. */
   public boolean covers(long cost) {
     for (Hosts each : hosts) {

@@ -303,8 +303,10 @@ final class IncomingConnection extends PeerConnection {
   }
 
   private void logRefusal(Hello hello, Refuse.Reason reason, String text) {
-    network.logOnce(
-        "refused " + hello.from() + reason,
-        "connection from " + hello.from() + " refused: " + text);
+    network
+        .warnings()
+        .warn(
+            "refused " + hello.from() + reason,
+            "connection from " + hello.from() + " refused: " + text);
   }
 }

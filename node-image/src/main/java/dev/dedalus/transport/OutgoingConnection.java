@@ -114,7 +114,9 @@ final class OutgoingConnection extends PeerConnection {
       link.greet(channel, network.connector().deployment().claim(settings.plan()));
     } else {
       network.counters().connectionsRefused.increment();
-      network.logOnce("inputs of " + peer, "not connecting to " + peer + ": " + mismatch.get());
+      network
+          .warnings()
+          .warn("inputs of " + peer, "not connecting to " + peer + ": " + mismatch.get());
       var _ = channel.close();
     }
   }

@@ -245,7 +245,7 @@ final class OutgoingLink implements Detour.Link {
     }
     if (!welcome.epoch().isSupported()) {
       String text = "closing the connection, because " + Peer.tooOld(peer.name());
-      network.logOnce(text, text);
+      network.warnings().warn(text, text);
       network.counters().connectionsRefused.increment();
       var _ = by.close();
       return;
@@ -329,7 +329,7 @@ final class OutgoingLink implements Detour.Link {
   void refused(Channel by, Refuse refuse) {
     if (by.equals(connection)) {
       String text = peer.name() + " refuses the connection: " + refuse.text();
-      network.logOnce(text, text);
+      network.warnings().warn(text, text);
       if (refuse.reason() == Refuse.Reason.EPOCH) {
         var _ = network.group().handleKnownEpoch(peer, refuse.known());
       }

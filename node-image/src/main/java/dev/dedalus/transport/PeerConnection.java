@@ -91,8 +91,9 @@ abstract sealed class PeerConnection extends SimpleChannelInboundHandler<Frame>
   private void reject(Channel channel, MalformedFrameException malformed) {
     network.counters().framesRejected.increment();
     String peer = peerName(channel);
-    network.logOnce(
-        "malformed " + peer, "malformed frame from " + peer + ": " + malformed.getMessage());
+    network
+        .warnings()
+        .warn("malformed " + peer, "malformed frame from " + peer + ": " + malformed.getMessage());
     var _ = channel.close();
   }
 }

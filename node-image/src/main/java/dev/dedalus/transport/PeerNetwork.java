@@ -1,8 +1,11 @@
 package dev.dedalus.transport;
 
+import dev.dedalus.health.FirstWarnings;
+import dev.dedalus.evaluate.StepException;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.health.Log;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import dev.dedalus.value.Row;
@@ -15,11 +18,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  * delivered, calls {@link #taken}, sends its own messages, and calls {@link #flush}.
  */
 public final class PeerNetwork implements Transport, AutoCloseable {
-  /** The maximum number of distinct log-once messages. Further events are only counted. */
-  private static final int LOGGED_MAX = 1_024;
-
   private final EventLoop loop;
   private final NetworkSettings settings;
   private final WireRelations relations;
@@ -52,7 +50,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   private final LocalStorage storage;
   private final Witnesses witnesses;
   private final WireInput input = new WireInput();
-  private final Set<String> logged = new HashSet<>();
+  private final FirstWarnings warnings;
 
   /** The peers in the order of the numbers that {@link #number} has assigned. */
   private final List<Peer> numbered = new ArrayList<>();
@@ -91,6 +89,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     this.relations = relations;
     this.receiver = receiver;
     this.log = log;
+    this.warnings = new FirstWarnings(log);
     this.counters = new NetworkCounters(registry, relations);
     this.guard = settings.tls().map(tls -> new ConnectionGuard(tls, loop, registry));
     this.connector = new Connector(loop, settings, counters, guard, log);
@@ -209,15 +208,19 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   }
 
   /**
-   * Accounts for a message that was offered to a peer's outbox.
+   * Accounts for a message that a peer's outbox took, or rejected as too large for a frame.
    *
-   * @param fits false if the outbox rejected the message as too large for a frame
+   * @throws StepException if a reliable channel would retransmit such a message forever
    */
   private void appended(Peer peer, int relation, boolean fits) {
     if (!fits) {
       counters.messagesTooLarge.increment();
       String name = relations.relation(relation).name();
-      logOnce("large " + name, "a message of " + name + " is too large for a frame; not sent");
+      if (name.startsWith(GeneratedNames.RELIABLE)) {
+        throw StepException.undeliverable(name);
+      }
+      warnings.warn(
+          "large " + name, "a message of " + name + " is too large for a frame; not sent");
       return;
     }
     counters.sent[relation].increment();
@@ -319,7 +322,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
 
   void fail(Peer peer) {
     peer.counters().failures.increment();
-    logOnce(
+    warnings.warn(
         "failed " + peer.name(),
         peer.name()
             + " has not acknowledged "
@@ -491,10 +494,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     return log;
   }
 
-  /** Logs only the first message for each key. */
-  void logOnce(String key, String sentence) {
-    if (logged.size() < LOGGED_MAX && logged.add(key)) {
-      log.warn(sentence);
-    }
+  FirstWarnings warnings() {
+    return warnings;
   }
 }

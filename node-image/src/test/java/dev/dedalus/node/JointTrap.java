@@ -100,15 +100,6 @@ enum JointTrap {
       """);
 
   private static final String PART = "store";
-  private static final String PROGRAM =
-      """
-      program trap;
-      request put(id: int, k: int, v: int) -> done;
-      request ask(id: int, x: int) -> done;
-      reply done(id: int, x: int);
-      component store %s {
-      %s}
-      """;
 
   private final String text;
   private final int divided;
@@ -116,7 +107,16 @@ enum JointTrap {
   private final List<String> pushed;
 
   JointTrap(String keeps, int divided, int central, List<String> pushed, String rules) {
-    this.text = PROGRAM.formatted(keeps, rules);
+    this.text =
+        """
+        program trap;
+        request put(id: int, k: int, v: int) -> done;
+        request ask(id: int, x: int) -> done;
+        reply done(id: int, x: int);
+        component store %s {
+        %s}
+        """
+            .formatted(keeps, rules);
     this.divided = divided;
     this.central = central;
     this.pushed = pushed;

@@ -36,6 +36,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -171,6 +172,20 @@ class FrameVectorsTest {
     QuotaGrant grant = new QuotaGrant(4_096, QuotaGrant.DISK_FULL, "disk");
     assertWritten("frames/quota-grant-disk-full", grant::write);
     assertEquals(grant, QuotaGrant.read(frame("frames/quota-grant-disk-full")));
+  }
+
+  @Test
+  void signalsAreOneLastByte() throws Exception {
+    AnswerCredit credit = new AnswerCredit(List.of(0L, 10L, 20L, 30L, 40L, 50L), true);
+    for (Optional<AnswerCredit> answers :
+        List.of(Optional.<AnswerCredit>empty(), Optional.of(credit))) {
+      QuotaGrant plain = new QuotaGrant(4_096, 512, "", answers);
+      QuotaGrant leading = plain.with(Set.of(QuotaGrant.Signal.LEADS));
+      byte[] bytes = written(leading::write);
+      assertEquals(written(plain::write).length + 1, bytes.length);
+      assertEquals(2, bytes[bytes.length - 1]);
+      assertEquals(leading, QuotaGrant.read(frameOf(bytes)));
+    }
   }
 
   @Test
@@ -320,9 +335,13 @@ class FrameVectorsTest {
   }
 
   private static Frame frame(Vectors vectors) throws MalformedFrameException {
+    return frameOf(vectors.bytes());
+  }
+
+  private static Frame frameOf(byte[] bytes) throws MalformedFrameException {
     EmbeddedChannel channel = new EmbeddedChannel(new FrameDecoder());
     try {
-      channel.writeInbound(Unpooled.wrappedBuffer(vectors.bytes()));
+      channel.writeInbound(Unpooled.wrappedBuffer(bytes));
     } catch (DecoderException wrapped) {
       if (wrapped.getCause() instanceof MalformedFrameException malformed) {
         throw malformed;

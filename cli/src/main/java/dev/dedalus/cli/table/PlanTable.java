@@ -1,17 +1,13 @@
 package dev.dedalus.cli.table;
 
 import dev.dedalus.placement.Distribution;
-import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
+import dev.dedalus.plan.GeneratedChannels;
+import dev.dedalus.plan.KeyColumns;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.planner.explain.ShardNotes;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Step;
-import dev.dedalus.semantics.Relation;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /** A plan on a page: its steps, what each part runs on, and what that is to bring. */
@@ -101,20 +97,11 @@ public final class PlanTable {
       case Distribution.ByShard _ ->
           "shard (" + ShardNotes.perNode(plan.placement(), part) + " each)";
       case Distribution.Any ignored -> "any";
-      case Distribution.ByKey byKey -> {
-        List<String> keys = new ArrayList<>();
-        for (Map.Entry<String, Key> entry : byKey.keys().entrySet()) {
-          Optional<Relation> relation = plan.placement().relation(part.component(), entry.getKey());
-          relation
-              .filter(Relation::isArrival)
-              .ifPresent(arrival -> keys.add(key(arrival, entry.getValue())));
-        }
-        yield String.join(" ", keys);
-      }
+      case Distribution.ByKey _ ->
+          String.join(
+              " ",
+              GeneratedChannels.arrivingKeys(
+                  plan.placement(), part.component(), KeyColumns.of(plan.placement(), part)));
     };
-  }
-
-  private static String key(Relation relation, Key key) {
-    return relation.name() + "(" + String.join(", ", key.names(relation)) + ")";
   }
 }

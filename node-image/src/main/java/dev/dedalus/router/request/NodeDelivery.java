@@ -36,7 +36,7 @@ final class NodeDelivery {
   /** Sends a new request, whose instance is the choice for an unsharded plan. */
   void send(InFlightRequest request) {
     RequestType entry = request.entry();
-    int unsharded = leaders.instanceFor(request);
+    int unsharded = quota(request).leaderOr(entry, leaders.instanceFor(request));
     request.instance(policy(request).first(entry, unsharded, clock.nowMillis()));
     request.progress.awaitCredit();
     boolean admitted = quota(request).admit(request);

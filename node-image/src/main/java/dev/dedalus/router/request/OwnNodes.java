@@ -9,7 +9,7 @@ record OwnNodes(
   @Override
   public Answer.@Nullable Refused refusal(RequestType entry, int shard) {
     QuotaAdmission quota = shards.get(shard).quota();
-    return quota.rejects(entry) ? quota.refusal() : null;
+    return quota.rejects(entry) ? quota.refusal() : quota.backlogRefusal(entry);
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the storage quota to the requests of one shard (docs/operate/storage.md#storage-quota). A
@@ -31,6 +32,23 @@ final class QuotaAdmission {
   boolean rejects(RequestType entry) {
     return credit.exceeded() != null
         && (!entry.request().exemptFromQuota() || credit.lacksQuorum());
+  }
+
+  /** Returns the rejection of a request that could add to a full backlog, or null. */
+  Answer.@Nullable Refused backlogRefusal(RequestType entry) {
+    String node = entry.causesBacklog() ? credit.backlogged() : null;
+    return node == null
+        ? null
+        : new Answer.Refused(
+            RefusalReason.BUSY,
+            node
+                + " has too many unacknowledged messages on a reliable channel, because their"
+                + " receiver is slow or down; the request was not sent, retry it later");
+  }
+
+  /** Returns the instance that claims to lead the component of a request, or the given one. */
+  int leaderOr(RequestType entry, int instance) {
+    return entry.hasChoice() ? credit.leaderOr(entry.request().component(), instance) : instance;
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.dedalus.client.RequestForm;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.RouterSignals;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.Request.Target;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A request relation, with the data that the router needs to process it.
@@ -29,6 +31,7 @@ import java.util.Optional;
  * @param rows the builder of the encoded rows
  * @param isConsumer whether the request is exempt from the quota, and cannot be a read that stores
  *     a large answer
+ * @param causesBacklog whether the request can cause a message on a reliable channel
  */
 public record RequestType(
     int number,
@@ -39,12 +42,14 @@ public record RequestType(
     int instances,
     RequestRows rows,
     AnswerSize answerSize,
-    boolean isConsumer) {
+    boolean isConsumer,
+    boolean causesBacklog) {
 
   /** Returns the request types of a placement, in catalogue order. */
   public static List<RequestType> of(Placement placement, Catalogue catalogue) {
     List<RequestType> entries = new ArrayList<>();
     Map<String, FieldDetails> details = ProgramCatalogue.details(placement.program());
+    Set<String> sending = RouterSignals.causesOfBacklog(placement.program());
     for (Request request : placement.program().requests()) {
       Relation relation =
           Optional.ofNullable(placement.program().globals().get(request.relation())).orElseThrow();
@@ -70,7 +75,8 @@ public record RequestType(
               placement.program().component(request.component()).instances(),
               new RequestRows(relation, catalogue),
               answerSize,
-              isConsumer));
+              isConsumer,
+              sending.contains(request.relation())));
     }
     return entries;
   }

@@ -143,6 +143,7 @@ class QuotaAdmissionTest {
             put.instances(),
             put.rows(),
             put.answerSize(),
+            false,
             false),
         id,
         100_000,

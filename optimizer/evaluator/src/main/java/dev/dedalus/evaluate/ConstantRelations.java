@@ -145,7 +145,7 @@ final class ConstantRelations {
       }
       case SHARD -> facts.add(new Fact(relation.name(), Row.of(Value.of(shard.index()))));
       case SHARD_COUNT -> facts.add(new Fact(relation.name(), Row.of(Value.of(shard.count()))));
-      case INCARNATION -> {
+      case GENERATION, INCARNATION -> {
         if (relation.arity() > 0) {
           facts.add(new Fact(relation.name(), Row.of(Value.of(incarnation))));
         } else if (relation.name().equals(Relation.FAILED) ? failed : recovering) {

@@ -19,6 +19,14 @@ public final class StepException extends RuntimeException {
     this.relations = relations;
   }
 
+  /** Returns the failure of a step whose reliable message could never be delivered. */
+  public static StepException undeliverable(String relation) {
+    return new StepException(
+        Limit.MEMORY,
+        "a message of %s exceeds 4 MiB; split the data into several messages".formatted(relation),
+        List.of(relation));
+  }
+
   /** Returns the limit that was exceeded. */
   public Limit limit() {
     return limit;

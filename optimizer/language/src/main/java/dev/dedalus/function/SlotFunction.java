@@ -14,6 +14,9 @@ import java.util.stream.LongStream;
  * sharded by} column, and is stored data.
  */
 public record SlotFunction() implements ProgramFunction {
+  /** The name under which rules call it, with a key of any type. */
+  public static final String NAME = "self::slot";
+
   /** The number of results, which is the greatest number of shards. */
   public static final int SLOTS = 64;
 
@@ -30,6 +33,14 @@ public record SlotFunction() implements ProgramFunction {
 
   private static int slot(Value key) {
     return CanonicalBytes.partition(CanonicalBytes.slot(List.of(key)), SLOTS);
+  }
+
+  /** Returns the largest share of the results that one of some partitions gets as its keys. */
+  public static double largestShare(int partitions) {
+    int[] counts = new int[partitions];
+    RESULTS.forEach(result ->
+        counts[CanonicalBytes.partition(CanonicalBytes.slot(List.of(result)), partitions)]++);
+    return (double) IntStream.of(counts).max().orElseThrow() / SLOTS;
   }
 
   @Override

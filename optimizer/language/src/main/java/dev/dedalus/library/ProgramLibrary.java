@@ -39,6 +39,8 @@ public final class ProgramLibrary {
 
   private static final List<String> FILES =
       List.of(
+          "lib/in-order.ded",
+          "lib/numbering.ded",
           "lib/paxos/acceptor.ded",
           "lib/paxos/machine.ded",
           "lib/paxos/proposer.ded",
@@ -81,7 +83,11 @@ public final class ProgramLibrary {
           "lib/raft/unkeyed.ded",
           "lib/raft/untimed.ded",
           "lib/raft/waiting-reads.ded",
-          "lib/raft/waiting.ded");
+          "lib/raft/waiting.ded",
+          "lib/reliable/messages.ded",
+          "lib/reliable/receiver.ded",
+          "lib/reliable/sender.ded",
+          "lib/turns.ded");
 
   private ProgramLibrary() {}
 

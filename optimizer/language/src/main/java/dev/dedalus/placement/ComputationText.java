@@ -2,6 +2,7 @@ package dev.dedalus.placement;
 
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.function.GenericFunction;
+import dev.dedalus.function.SlotFunction;
 import dev.dedalus.semantics.Function;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Term.Operator;
@@ -117,7 +118,8 @@ public final class ComputationText {
         yield function == null || !isCallable(name)
             ? Optional.empty()
             : types(arguments, relation, functions)
-                .filter(function.arguments()::equals)
+                .filter(
+                    given -> name.equals(SlotFunction.NAME) || given.equals(function.arguments()))
                 .map(fit -> result(function.results()));
       }
     };

@@ -35,6 +35,15 @@ public final class GeneratedNames {
    */
   public static final String MATCHES = "self::matches::n";
 
+  /** Starts the name of the rows that rules write to a table with a key. */
+  public static final String WRITES = "self::write::";
+
+  /** Starts the name of the keys whose rows rules replace or delete. */
+  public static final String REMOVALS = "self::remove::";
+
+  /** Starts the prefix of the files that a reliable channel includes, which ends with its name. */
+  public static final String RELIABLE = "self::reliable::";
+
   private GeneratedNames() {}
 
   /** Returns the variable that stands for a member of a record. */

@@ -45,6 +45,15 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
   /** The relation {@code (percent, may_wait)} that rules derive to give a request a budget. */
   public static final String BUDGET = "self::budget";
 
+  /** The built-in relation with the generation of a new stream of a reliable channel. */
+  public static final String GENERATION = "self::generation";
+
+  /** The built-in event of a node's first tick. */
+  public static final String STARTED = "self::started";
+
+  /** The relation that rules derive to attract the requests {@code to any} instance. */
+  public static final String LEADS = "self::leads";
+
   public Relation {
     columns = List.copyOf(columns);
   }
@@ -113,6 +122,11 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
     /** {@code shards(n)}: the number of shards. */
     SHARD_COUNT,
     /**
+     * {@link Relation#GENERATION}. Processes of one logical node can disagree on its row, which no
+     * client can observe (docs/internals/reliable-channels.md#generations).
+     */
+    GENERATION,
+    /**
      * A relation that changes only when the node starts: {@code incarnation(n)}, {@code
      * self::failed()}, or the relation without columns that {@code recovers from peers as} names.
      */
@@ -126,7 +140,7 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
 
   /** Whether rules derive a relation of this name for the runtime to read. */
   public static boolean isReadByRuntime(String name) {
-    return name.equals(BUSY) || name.equals(BUDGET);
+    return name.equals(BUSY) || name.equals(BUDGET) || name.equals(LEADS);
   }
 
   /** The number of columns. */
@@ -155,7 +169,7 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
    */
   public boolean isBuiltIn() {
     return switch (kind) {
-      case FACT, COMPONENT, SELF, ORDINAL, SHARD, SHARD_COUNT, INCARNATION -> true;
+      case FACT, COMPONENT, SELF, ORDINAL, SHARD, SHARD_COUNT, GENERATION, INCARNATION -> true;
       case REQUEST, REPLY, CHANNEL, TIMER, CLOCK, SIGNAL, LOCAL -> false;
     };
   }

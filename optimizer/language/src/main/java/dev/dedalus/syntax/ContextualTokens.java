@@ -77,6 +77,7 @@ final class ContextualTokens {
         case DedalusLexer.RIGHT_PARENTHESIS, DedalusLexer.RIGHT_BRACE -> {
           int name = open.isEmpty() ? -1 : open.pop() - 1;
           nameIf(type(name) == DedalusLexer.CHECK && ARROWS.contains(next), name);
+          markReliable(name, at + 1);
         }
         case DedalusLexer.ARROW -> replies(at);
         case DedalusLexer.IDENTIFIER -> set(at, typeOfWord(at));
@@ -124,6 +125,20 @@ final class ContextualTokens {
           DedalusParser.FIRED;
       default -> DedalusLexer.IDENTIFIER;
     };
+  }
+
+  /** Marks the word after the columns of a relation, if they belong to a channel's declaration. */
+  private void markReliable(int relation, int word) {
+    if (type(word) != DedalusLexer.IDENTIFIER || !tokens.get(word).getText().equals("reliable")) {
+      return;
+    }
+    int start = relation;
+    while (type(start - 1) == DedalusLexer.DOUBLE_COLON) {
+      start -= 2;
+    }
+    if (type(start - 1) == DedalusLexer.CHANNEL && !Recovery.followsName(type(word + 1))) {
+      set(word, DedalusParser.RELIABLE);
+    }
   }
 
   /** A list of names can end with `fired` too, just before a rule. */

@@ -87,6 +87,7 @@ public sealed interface Declaration {
       List<Column> rows,
       boolean mayRepeat,
       Optional<ColumnName> shardedBy,
+      Optional<Reliability> reliable,
       Span span)
       implements Declaration {
     public Channel {
@@ -97,7 +98,12 @@ public sealed interface Declaration {
     /** Creates a channel between nodes. */
     public Channel(
         String name, List<Column> columns, List<Column> rows, boolean mayRepeat, Span span) {
-      this(name, columns, rows, mayRepeat, Optional.empty(), span);
+      this(name, columns, rows, mayRepeat, Optional.empty(), Optional.empty(), span);
+    }
+
+    /** Returns a channel with the same clauses. */
+    public Channel with(String otherName, List<Column> otherColumns, List<Column> otherRows) {
+      return new Channel(otherName, otherColumns, otherRows, mayRepeat, shardedBy, reliable, span);
     }
   }
 

@@ -193,7 +193,19 @@ final class DeclarationBuilder {
         rows,
         channel.MAY_REPEAT() != null,
         Optional.ofNullable(channel.shardKey()).map(key -> columnName(key.name())),
+        Optional.ofNullable(channel.reliability()).map(this::reliability),
         spans.of(channel));
+  }
+
+  private Reliability reliability(DedalusParser.ReliabilityContext clause) {
+    return new Reliability(
+        key(clause.both != null ? clause.both : clause.sender),
+        key(clause.both != null ? clause.both : clause.receiver),
+        spans.of(clause));
+  }
+
+  private List<Declaration.ColumnName> key(DedalusParser.@Nullable KeyColumnsContext key) {
+    return key == null ? List.of() : key.name().stream().map(this::columnName).toList();
   }
 
   private Declaration reply(DedalusParser.ReplyContext reply) {

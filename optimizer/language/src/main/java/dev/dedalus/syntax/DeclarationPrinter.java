@@ -86,6 +86,7 @@ final class DeclarationPrinter {
     columns(channel.columns(), channel.rows());
     out.append(channel.mayRepeat() ? " may repeat" : "");
     channel.shardedBy().ifPresent(this::shardKey);
+    channel.reliable().ifPresent(clause -> out.append(' ').append(clause));
     out.append(';');
   }
 

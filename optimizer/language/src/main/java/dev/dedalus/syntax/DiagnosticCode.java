@@ -73,6 +73,8 @@ public enum DiagnosticCode {
   TABLE_MIGRATION("DED-0627", Severity.ERROR, "invalid rename, conversion or default"),
   KEYS_SHARE_STATE("DED-0628", Severity.ERROR, "keys of a replicated component share state"),
   NOT_MERGEABLE("DED-0629", Severity.ERROR, "replies of several shards cannot be merged"),
+  RELIABLE_CHANNEL("DED-0630", Severity.ERROR, "invalid reliable channel"),
+  KEYED_WRITE("DED-0631", Severity.ERROR, "invalid change of a table with a key"),
   TEST_OUTCOME("DED-1101", Severity.ERROR, "test cannot fail"),
   FAULT_ORDER("DED-1102", Severity.ERROR, "fault events out of order"),
   TEST_STATEMENT("DED-1103", Severity.ERROR, "invalid property, model or client of a test"),
@@ -94,7 +96,9 @@ public enum DiagnosticCode {
   DISTINCT_VALUES("DED-0914", Severity.REFUSAL, "equal values count once"),
   SILENCED_SEND("DED-0916", Severity.WARNING, "one rule silences another"),
   EQUAL_EFFECTS("DED-0917", Severity.REFUSAL, "equal effects of different rows happen once"),
-  CLIENT_IDENTITY("DED-0918", Severity.REFUSAL, "stored client used as an identity");
+  CLIENT_IDENTITY("DED-0918", Severity.REFUSAL, "stored client used as an identity"),
+  VOLATILE_EFFECT("DED-0919", Severity.REFUSAL, "effect of a reliable message is not durable"),
+  LOST_UPDATE("DED-0920", Severity.REFUSAL, "concurrent changes of a row can be lost");
 
   private final String code;
   private final Severity severity;

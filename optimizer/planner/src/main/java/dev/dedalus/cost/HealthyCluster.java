@@ -2,8 +2,12 @@ package dev.dedalus.cost;
 
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
+import dev.dedalus.placement.CarryingParts;
+import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.RouterSignals;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.simulation.CompiledPlacement;
 import dev.dedalus.simulation.Execution;
 import dev.dedalus.simulation.ExecutionListener;
@@ -21,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -59,6 +64,7 @@ final class HealthyCluster {
   private final Map<Long, Cardinalities> timed = new HashMap<>();
 
   private final Map<Long, Long> firings = new HashMap<>();
+  private final List<PhysicalNode> mayLead;
   private boolean isCounting;
 
   /** An armed timer of a process. */
@@ -87,6 +93,10 @@ final class HealthyCluster {
       Placement placement, SimulationBudget budget, long stepBytes, Runnable beforeStep) {
     this.budget = budget;
     this.beforeStep = beforeStep;
+    this.mayLead =
+        CarryingParts.nodes(placement).stream()
+            .filter(node -> RouterSignals.of(placement.part(node.part())).contains(Relation.LEADS))
+            .toList();
     this.readsClock = placement.parts().stream().anyMatch(placement::readsClock);
     ExecutionListener listener =
         new ExecutionListener() {
@@ -256,5 +266,15 @@ final class HealthyCluster {
       // The requests have been measured, which is enough for a plan.
     }
     return counts;
+  }
+
+  /** Returns an instance of a component that derives {@code self::leads()}. */
+  OptionalInt leaderOf(String component) {
+    return mayLead.stream()
+        .filter(node ->
+            node.component().equals(component)
+                && !network.state(node).rows(Relation.LEADS).isEmpty())
+        .mapToInt(PhysicalNode::instance)
+        .findFirst();
   }
 }

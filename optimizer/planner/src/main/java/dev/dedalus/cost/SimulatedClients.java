@@ -36,6 +36,7 @@ final class SimulatedClients {
 
   private final CheckedProgram program;
   private final Traffic traffic;
+  private final HealthyCluster cluster;
   private final History history;
   private final SimulationBudget budget;
   private final RequestSource source;
@@ -49,10 +50,11 @@ final class SimulatedClients {
   record Sent(RequestShape shape, Row fields, Call call) {}
 
   SimulatedClients(
-      CheckedProgram program, Traffic traffic, History history, SimulationBudget budget) {
+      CheckedProgram program, Traffic traffic, HealthyCluster cluster, SimulationBudget budget) {
     this.program = program;
     this.traffic = traffic;
-    this.history = history;
+    this.cluster = cluster;
+    this.history = cluster.execution.history();
     this.budget = budget;
     this.behind = new double[traffic.kinds().size()];
     List<WorkloadData.Setup> steps = traffic.data().setup();
@@ -105,11 +107,13 @@ final class SimulatedClients {
         : Stream.generate(() -> kinds.get(nextKind()).get()).limit(requests).toList();
   }
 
-  /** Sends a request to the next instance, as a router does after a timeout. */
+  /** Sends a request to the leader or the next instance, as a router does after a timeout. */
   void repeat(Sent request) {
+    String name = request.shape().name();
+    int next = sentOf.merge(name, 1, Integer::sum) - 1;
     history.send(
         request.call(),
-        traffic.entry().orElse(sentOf.merge(request.shape().name(), 1, Integer::sum) - 1));
+        traffic.entry().orElse(cluster.leaderOf(program.request(name).component()).orElse(next)));
   }
 
   /** Lets later requests take fields from the replies to these. */

@@ -84,7 +84,7 @@ final class TrafficRun {
               cancellation.run();
               budget.check();
             });
-    this.clients = new SimulatedClients(program, traffic, cluster.execution.history(), budget);
+    this.clients = new SimulatedClients(program, traffic, cluster, budget);
     this.courier = SimulatedCourier.of(program, cluster.execution, () -> courierMillis);
   }
 

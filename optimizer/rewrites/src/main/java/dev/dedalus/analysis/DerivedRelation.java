@@ -34,6 +34,7 @@ record DerivedRelation(String component, String relation) implements Comparable<
                   ORDINAL,
                   SHARD,
                   SHARD_COUNT,
+                  GENERATION,
                   INCARNATION ->
                   Optional.empty();
             });

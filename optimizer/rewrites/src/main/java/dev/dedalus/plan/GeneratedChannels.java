@@ -1,8 +1,10 @@
 package dev.dedalus.plan;
 
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Prints the channels that rewrites have added. Unnamed columns are called {@code x1, x2, ..}. */
@@ -26,6 +28,28 @@ public final class GeneratedChannels {
     return columns.stream()
         .map(GeneratedChannels::name)
         .collect(Collectors.joining(", ", relation + "(", ")"));
+  }
+
+  /**
+   * Prints the keys of the relations that arrive at a component. The messages and the timer of a
+   * reliable channel appear once, under the channel's name.
+   */
+  public static List<String> arrivingKeys(
+      Placement placement, String component, Map<String, List<String>> keys) {
+    return keys.entrySet().stream()
+        .filter(key ->
+            placement.relation(component, key.getKey()).filter(Relation::isArrival).isPresent())
+        .map(key -> key(key.getKey(), key.getValue()))
+        .distinct()
+        .toList();
+  }
+
+  private static String key(String relation, List<String> columns) {
+    boolean isSlot = columns.equals(List.of("s")) || columns.equals(List.of("r"));
+    return isSlot && relation.startsWith(GeneratedNames.RELIABLE)
+        ? relation.substring(GeneratedNames.RELIABLE.length(), relation.lastIndexOf("::"))
+            + "(slot)"
+        : columns(relation, columns);
   }
 
   private static String name(String column) {

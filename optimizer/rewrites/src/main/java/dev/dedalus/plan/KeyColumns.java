@@ -8,11 +8,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Keys of a part by the names of their columns. */
-final class KeyColumns {
+public final class KeyColumns {
   private KeyColumns() {}
 
   /** By relation; empty unless the part is partitioned by key. */
-  static SortedMap<String, List<String>> of(Placement placement, Part part) {
+  public static SortedMap<String, List<String>> of(Placement placement, Part part) {
     SortedMap<String, List<String>> names = new TreeMap<>();
     if (part.distribution() instanceof Distribution.ByKey byKey) {
       byKey

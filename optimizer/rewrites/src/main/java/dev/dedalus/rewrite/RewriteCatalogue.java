@@ -127,6 +127,7 @@ public final class RewriteCatalogue {
     }
     return Readiness.check(after)
         .or(() -> StopDelay.check(after))
+        .or(() -> ReportedSignals.check(after))
         .or(() -> checkNewGate(before, after))
         .map(violation -> refusal(applied, violation, after))
         .or(() -> ClockReaders.afterStep(before, applied.step(), after))

@@ -22,7 +22,7 @@
 grammar Dedalus;
 
 // These types depend on the neighbouring tokens: see dev.dedalus.syntax.ContextualTokens.
-tokens { OTHERWISE, WAITS, FIRED, SUM, LIMIT, MEMBER_DOT, BLOCK_BRACE }
+tokens { RELIABLE, OTHERWISE, WAITS, FIRED, SUM, LIMIT, MEMBER_DOT, BLOCK_BRACE }
 
 header
   : PROGRAM name ( LEFT_PARENTHESIS ( parameter ( COMMA parameter )* )? RIGHT_PARENTHESIS )?
@@ -72,7 +72,17 @@ function
 
 channel
   : CHANNEL relation LEFT_PARENTHESIS batch=columns? ( BAR rows=columns )? RIGHT_PARENTHESIS
-    MAY_REPEAT? shardKey?
+    MAY_REPEAT? shardKey? reliability?
+  ;
+
+reliability
+  : RELIABLE
+    ( BY both=keyColumns | FROM sender=keyColumns ( TO receiver=keyColumns )? | TO receiver=keyColumns )?
+  ;
+
+keyColumns
+  : name
+  | LEFT_PARENTHESIS name ( COMMA name )* RIGHT_PARENTHESIS
   ;
 
 request

@@ -11,7 +11,10 @@ import dev.dedalus.semantics.RowRules;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.StrictMatcher;
 import dev.dedalus.semantics.contract.ServiceContract;
+import dev.dedalus.semantics.lint.LostUpdates;
+import dev.dedalus.semantics.lint.ReliableChannelCheck;
 import dev.dedalus.semantics.notation.Notation;
+import dev.dedalus.semantics.notation.ReliableChannels;
 import dev.dedalus.semantics.replicated.CollectedReplies;
 import dev.dedalus.semantics.replicated.Expansion;
 import dev.dedalus.semantics.replicated.FailureRules;
@@ -112,7 +115,7 @@ public final class Checker {
     CheckResult checked =
         ServiceRestrictions.replicated(whole).isPresent()
             ? checkReplicated(whole, lowered, parameters, files, warns)
-            : new Checker(lowered.program()).checkProtocol(parameters, warns);
+            : new Checker(lowered.program()).checkProtocol(parameters, files, warns);
     report.addAll(checked.diagnostics());
     if (checked.program().isPresent() && !lowered.diagnostics().isEmpty()) {
       report.respect(new AllowComments(whole));
@@ -131,14 +134,47 @@ public final class Checker {
     return Parser.parse("", Printer.print(program)).program().isPresent();
   }
 
-  private CheckResult checkProtocol(Map<String, Value> parameters, boolean warns) {
+  private CheckResult checkProtocol(
+      Map<String, Value> parameters, IncludedTexts files, boolean warns) {
     Optional<CheckedProgram> checked =
-        run(parameters, warns)
-            .program()
-            .map(Checker::withArithmetic)
-            .filter(one -> rowRules(source, one, report).isPresent());
+        run(parameters, warns).program().filter(one -> rowRules(source, one, report).isPresent());
+    if (checked.isPresent()) {
+      List<Diagnostic> channels = ReliableChannelCheck.of(checked.get());
+      report.addAll(channels.stream().filter(one -> warns || one.isError()).toList());
+    }
     checked.filter(_ -> warns).map(WorkWarnings::of).ifPresent(report::addAll);
-    return new CheckResult(checked, report.sorted());
+    checked.filter(_ -> warns).map(LostUpdates::of).ifPresent(report::addAll);
+    Optional<CheckedProgram> expanded =
+        checked.filter(_ -> !report.hasErrors()).flatMap(one -> withReliableChannels(one, files));
+    return new CheckResult(expanded.map(Checker::withArithmetic), report.sorted());
+  }
+
+  /** Expands the reliable channels of a program that is valid with ordinary ones. */
+  private Optional<CheckedProgram> withReliableChannels(CheckedProgram plain, IncludedTexts files) {
+    ParsedProgram including = ReliableChannels.expand(source).orElse(null);
+    if (including == null) {
+      return Optional.of(plain);
+    }
+    ParsedProgram whole = Inclusion.expand(including, library(files), report);
+    if (report.hasErrors()) {
+      return Optional.empty();
+    }
+    ParsedProgram lowered = Notation.lower(whole, false).program();
+    if (!isWithinLimits(lowered)) {
+      report.add(
+          DiagnosticCode.TOO_LARGE,
+          new Span(1, 1, 1),
+          "with the rules of its reliable channels, the program exceeds a limit of its size",
+          "a channel takes about 35 rules; let one channel carry several kinds of message");
+      return Optional.empty();
+    }
+    CheckResult expansion = checkLowered(lowered, plain.parameters());
+    report.addAll(expansion.diagnostics());
+    return expansion.program();
+  }
+
+  private static IncludedTexts library(IncludedTexts files) {
+    return files.equals(IncludedTexts.NONE) ? new LibraryFiles() : files;
   }
 
   /** The rules of an expansion detect overflows themselves, and need the wrapped sums for that. */
@@ -216,7 +252,7 @@ public final class Checker {
 
   private static Optional<CheckedProgram> expand(
       ReplicatedService service, int survives, IncludedTexts files, DiagnosticCollector report) {
-    IncludedTexts library = files.equals(IncludedTexts.NONE) ? new LibraryFiles() : files;
+    IncludedTexts library = library(files);
     Span place = ServiceRestrictions.replicated(service.source()).orElseThrow().nameSpan();
     if (library.find("", Expansion.SERVER) instanceof IncludedTexts.Missing) {
       report.add(

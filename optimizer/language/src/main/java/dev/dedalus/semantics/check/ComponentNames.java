@@ -25,6 +25,7 @@ final class ComponentNames {
           ofIntegers("self::shard", Relation.Kind.SHARD, "number"),
           ofIntegers("shards", Relation.Kind.SHARD_COUNT, "number"),
           ofIntegers("self::shards", Relation.Kind.SHARD_COUNT, "number"),
+          ofIntegers(Relation.GENERATION, Relation.Kind.GENERATION, "number"),
           ofIntegers(Relation.CLOCK, Relation.Kind.CLOCK, "wall", "elapsed"),
           ofIntegers(Relation.STOPPING, Relation.Kind.TIMER),
           ofIntegers(Relation.FULL, Relation.Kind.SIGNAL),
@@ -137,14 +138,9 @@ final class ComponentNames {
       case Declaration.TableKey _,
           Declaration.Rename _,
           Declaration.Update _,
+          Declaration.Delete _,
           Declaration.Convert _ -> {}
       case Declaration.Forget ignored -> {}
-      case Declaration.Delete deletion ->
-          report.add(
-              DiagnosticCode.ONLY_REPLICATED,
-              deletion.span(),
-              "`delete` needs a replicated component",
-              "make the component a `service`, or declare the table with `until`");
       case Declaration.Include ignored -> {}
       case Declaration.Channel channel -> misplaced(channel.span(), "a channel");
       case Declaration.Request request -> misplaced(request.span(), "a request");

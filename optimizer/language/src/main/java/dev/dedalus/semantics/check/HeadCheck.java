@@ -40,7 +40,7 @@ final class HeadCheck {
               DiagnosticCode.WRITES_ARRIVAL,
               name + "is a timer: the clock fires it, and a rule cannot derive it",
               "use a different relation name in the rule head");
-      case FACT, COMPONENT, SELF, ORDINAL, SHARD, SHARD_COUNT, INCARNATION ->
+      case FACT, COMPONENT, SELF, ORDINAL, SHARD, SHARD_COUNT, GENERATION, INCARNATION ->
           add(
               DiagnosticCode.WRITES_CONSTANT,
               name + "is constant (" + signature.noun() + "), so a rule cannot derive it",

@@ -29,7 +29,14 @@ import java.util.stream.Collectors;
  */
 final class IncludedNames {
   private static final Set<String> BUILT_IN =
-      Set.of("self", "ordinal", "incarnation", Relation.BUSY, Relation.BUDGET);
+      Set.of(
+          "self",
+          "ordinal",
+          "incarnation",
+          Relation.BUSY,
+          Relation.BUDGET,
+          Relation.STARTED,
+          Relation.LEADS);
 
   /** The prefix of channels that plans generate. */
   private static final String RELAY = "relay";
@@ -126,9 +133,9 @@ final class IncludedNames {
           new Declaration.TypeAlias(own(e, name), type(e, type), span);
       case Declaration.Const(var name, var expression, var span) ->
           new Declaration.Const(own(e, name), fixed(e, expression), span);
-      case Declaration.Channel(var name, var columns, var rows, var mayRepeat, var key, var span) ->
-          new Declaration.Channel(
-              own(e, name), columns(e, columns), columns(e, rows), mayRepeat, key, span);
+      case Declaration.Channel channel ->
+          channel.with(
+              own(e, channel.name()), columns(e, channel.columns()), columns(e, channel.rows()));
       case Declaration.Function(var name, var arguments, var results, var pure, var span) ->
           new Declaration.Function(name, columns(e, arguments), columns(e, results), pure, span);
       case Declaration.Fact(var relation, var arguments, var span) ->

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * channels and functions right before the component. No later pass knows of files.
  */
 final class Inclusion {
-  private static final List<String> SHARING_FOLDERS = List.of("lib/paxos/", "lib/raft/");
+  private static final List<String> SHARING_FOLDERS =
+      List.of("lib/paxos/", "lib/raft/", "lib/reliable/");
 
   private final ParsedProgram source;
   private final IncludedTexts files;

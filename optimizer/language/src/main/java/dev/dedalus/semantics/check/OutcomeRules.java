@@ -356,6 +356,7 @@ final class OutcomeRules {
             ORDINAL,
             SHARD,
             SHARD_COUNT,
+            GENERATION,
             INCARNATION -> {}
       }
     }

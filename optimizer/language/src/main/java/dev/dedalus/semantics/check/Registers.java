@@ -26,9 +26,6 @@ final class Registers {
 
   private Optional<Relation.Register> register() {
     if (table.keep().isEmpty()) {
-      if (table.key().isPresent()) {
-        wrong(table.span(), "has a `key` clause but no `keep` clause", "add `keep max(column)`");
-      }
       return Optional.empty();
     }
     Declaration.Keep keep = table.keep().get();

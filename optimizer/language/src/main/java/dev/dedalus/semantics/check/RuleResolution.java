@@ -164,6 +164,7 @@ final class RuleResolution {
               ORDINAL,
               SHARD,
               SHARD_COUNT,
+              GENERATION,
               INCARNATION ->
               false;
         };

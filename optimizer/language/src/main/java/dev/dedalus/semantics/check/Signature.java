@@ -70,7 +70,7 @@ record Signature(
   /** Whether it is a built-in relation of every component, such as {@code self}. */
   boolean isOfEveryComponent() {
     return switch (kind) {
-      case SELF, ORDINAL, SHARD, SHARD_COUNT, INCARNATION, CLOCK, SIGNAL -> true;
+      case SELF, ORDINAL, SHARD, SHARD_COUNT, GENERATION, INCARNATION, CLOCK, SIGNAL -> true;
       case TIMER -> name.equals(Relation.STOPPING);
       case REQUEST, REPLY, CHANNEL, LOCAL, FACT, COMPONENT -> false;
     };
@@ -160,7 +160,8 @@ record Signature(
       case LOCAL -> table ? "table" : "relation";
       case FACT -> "fact";
       case COMPONENT -> "component";
-      case SELF, ORDINAL, SHARD, SHARD_COUNT, INCARNATION, CLOCK, SIGNAL -> "built-in relation";
+      case SELF, ORDINAL, SHARD, SHARD_COUNT, GENERATION, INCARNATION, CLOCK, SIGNAL ->
+          "built-in relation";
     };
   }
 }

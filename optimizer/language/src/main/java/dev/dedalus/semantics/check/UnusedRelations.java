@@ -70,6 +70,7 @@ final class UnusedRelations {
     Map<String, Span> places = places(written);
     Set<String> read = testedOf(component);
     component.ready().ifPresent(read::add);
+    read.add(Relation.LEADS);
     read.addAll(TableRoles.of(written, component).with(Declaration.Role.POSITION));
     Set<String> derived = new HashSet<>();
     for (CheckedRule rule : component.rules()) {

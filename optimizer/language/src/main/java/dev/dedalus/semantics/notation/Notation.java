@@ -199,8 +199,12 @@ public final class Notation {
     }
     if (inService) {
       Callers callers = new Callers(scope, body);
-      body = Updates.lower(callers.bind(), scope, callers);
+      body = Updates.lower(callers.bind(), scope, callers::of);
       unsplit.addAll(Statements.rules(body));
+    } else {
+      // The arrivals of a component can share a tick, so all its rules have one cause.
+      body =
+          StartEvent.lower(KeyedTables.lower(Updates.lower(body, scope, _ -> Set.of("")), scope));
     }
     body = Fallbacks.lower(body, scope);
     linted(body, form).forEach(rule -> SingleUse.check(rule, form, scope));

@@ -8,8 +8,10 @@ import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Merging;
 import dev.dedalus.syntax.ParsedProgram;
+import dev.dedalus.syntax.Reliability;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
+import dev.dedalus.syntax.Suggestion;
 import java.util.List;
 
 /**
@@ -19,6 +21,33 @@ import java.util.List;
 record ServiceClauses(Scope scope, boolean isService) {
   void check(Declaration.Channel channel) {
     channel.shardedBy().ifPresent(key -> require("channel .. sharded by", key.span()));
+    channel.reliable().ifPresent(clause -> check(channel, clause));
+  }
+
+  private void check(Declaration.Channel channel, Reliability clause) {
+    if (isService) {
+      scope.report(
+          DiagnosticCode.RELIABLE_CHANNEL,
+          clause.span(),
+          "the messages of a service are always reliable",
+          "replace the clause with `sharded by` and the receiver's key");
+    } else if (!channel.rows().isEmpty()) {
+      scope.report(
+          DiagnosticCode.RELIABLE_CHANNEL,
+          clause.span(),
+          "a reliable channel cannot have rows",
+          "declare a column with a `set` instead, and fill it with `collect`");
+    }
+    List<String> names = NamedColumns.names(channel.columns());
+    for (Declaration.ColumnName column : Statements.joined(clause.from(), clause.to())) {
+      if (!names.contains(column.name())) {
+        scope.report(
+            DiagnosticCode.RELIABLE_CHANNEL,
+            column.span(),
+            "`%s` has no column `%s`".formatted(channel.name(), column.name()),
+            Suggestion.or(column.name(), names, "add the key to the channel's columns"));
+      }
+    }
   }
 
   void checkSentByTest(String request, Span span) {
@@ -87,7 +116,6 @@ record ServiceClauses(Scope scope, boolean isService) {
   void check(List<Declaration> body) {
     for (Declaration statement : body) {
       switch (statement) {
-        case Declaration.Update update -> require("update", update.span());
         case Declaration.Table table when !isExpanded(table.name()) ->
             table.checks().forEach(check -> require("check", check.span()));
         case Declaration.Convert(_, _, Rule rule) when !isExpanded(rule.head().relation()) ->

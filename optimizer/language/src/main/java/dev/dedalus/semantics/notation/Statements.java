@@ -70,4 +70,25 @@ final class Statements {
   static boolean aggregates(Rule rule) {
     return rule.head().arguments().stream().anyMatch(Term.Aggregate.class::isInstance);
   }
+
+  /** Whether a rule, an {@code until} or a timer reads a relation. */
+  static boolean reads(List<Declaration> statements, String relation) {
+    return statements.stream()
+        .flatMap(statement ->
+            switch (statement) {
+              case Declaration.Table table -> table.until().stream();
+              case Declaration.Timer timer -> timer.after().stream();
+              default -> rule(statement).stream().flatMap(rule -> rule.literals().stream());
+            })
+        .anyMatch(literal -> literal.relation().equals(relation));
+  }
+
+  /** Returns a variable for a column, which no name of the program can hide. */
+  static Term variable(String column, Span span) {
+    return new Term.Variable("self::column::" + column, span);
+  }
+
+  static boolean derives(List<Declaration> statements, String relation) {
+    return rules(statements).stream().anyMatch(rule -> rule.head().relation().equals(relation));
+  }
 }

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,8 +50,13 @@ final class Updates {
     this.key = columns().filter(i -> table.key().orElse(names).contains(names.get(i))).toList();
   }
 
-  /** Lowers the updates, whose heads have {@code _} in each omitted column. */
-  static List<Declaration> lower(List<Declaration> body, Scope scope, Callers callers) {
+  /**
+   * Lowers the updates, whose heads have {@code _} in each omitted column.
+   *
+   * @param callers the causes of a rule; rules without a common one never fire together
+   */
+  static List<Declaration> lower(
+      List<Declaration> body, Scope scope, Function<Rule, Set<String>> callers) {
     Map<String, Updates> tables = new TreeMap<>();
     for (Declaration statement : body) {
       if (statement instanceof Declaration.Update(Rule rule)) {
@@ -60,10 +66,10 @@ final class Updates {
                 table ->
                     tables
                         .computeIfAbsent(table.name(), _ -> new Updates(scope, table))
-                        .add(rule, callers.of(rule)),
+                        .add(rule, callers.apply(rule)),
                 () ->
                     scope.report(
-                        DiagnosticCode.NOT_REPLICABLE,
+                        DiagnosticCode.KEYED_WRITE,
                         rule.head().span(),
                         "`" + rule.head().relation() + "` is not a table",
                         "name a table after `update`"));
@@ -76,7 +82,7 @@ final class Updates {
                   && tables.containsKey(rule.head().relation())
               ? new Declaration.RuleStatement(
                   Objects.requireNonNull(tables.get(rule.head().relation()))
-                      .lower(rule, callers.of(rule), out.size()))
+                      .lower(rule, callers.apply(rule), out.size()))
               : statement);
     }
     tables
@@ -195,6 +201,6 @@ final class Updates {
   }
 
   private Term variable(int column) {
-    return new Term.Variable("self::column::" + name(column), table.span());
+    return Statements.variable(name(column), table.span());
   }
 }

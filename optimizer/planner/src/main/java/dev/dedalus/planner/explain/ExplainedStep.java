@@ -9,13 +9,11 @@ import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.RoleDecoupling;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedRule;
-import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Printer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -75,14 +73,8 @@ public record ExplainedStep(
 
   /** Keys of what arrives; those of what is derived follow from them. */
   private static List<String> arrivingKeys(Placement before, Step step) {
-    List<String> keys = new ArrayList<>();
     String component = before.part(step.component()).component();
-    for (Map.Entry<String, List<String>> key : step.keys().entrySet()) {
-      if (before.relation(component, key.getKey()).filter(Relation::isArrival).isPresent()) {
-        keys.add(GeneratedChannels.columns(key.getKey(), key.getValue()));
-      }
-    }
-    return keys;
+    return GeneratedChannels.arrivingKeys(before, component, step.keys());
   }
 
   private static Optional<String> rule(Placement placement, String name, String id) {

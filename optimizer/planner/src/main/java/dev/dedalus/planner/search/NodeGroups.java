@@ -6,12 +6,14 @@ import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.PartLoad;
 import dev.dedalus.cost.Waits;
+import dev.dedalus.function.SlotFunction;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.RequestPaths;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.Workload;
+import dev.dedalus.semantics.GeneratedNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The cost model of a placement, with or without shards (docs/internals/planner.md#cost-model).
@@ -105,13 +108,30 @@ final class NodeGroups {
         loads,
         loads,
         locality::isAligned,
-        part ->
-            new Member(
-                part.component(),
-                loads.part(part.name()),
-                locality.burstsOf(part.name()),
-                locality.partitionsMax(part.name())),
+        part -> member(part, loads.part(part.name()), locality),
         task);
+  }
+
+  /** The ends of reliable channels are partitioned by their slots, which are few. */
+  private static Member member(Part part, PartLoad load, PartitionLocality locality) {
+    RequestKey bursts = locality.burstsOf(part.name());
+    int most = locality.partitionsMax(part.name());
+    if (part.rules().stream()
+        .noneMatch(rule -> rule.rule().head().relation().startsWith(GeneratedNames.RELIABLE))) {
+      return new Member(part.component(), load, bursts, most);
+    }
+    double[] shares =
+        IntStream.rangeClosed(1, SlotFunction.SLOTS)
+            .mapToDouble(SlotFunction::largestShare)
+            .toArray();
+    return new Member(
+        part.component(),
+        load,
+        count -> load.instanceMicros() * shares[Math.min(count, shares.length) - 1],
+        0,
+        bursts,
+        1,
+        Math.min(most, SlotFunction.SLOTS));
   }
 
   /** Returns the groups for a number of shards. Only partitions with common shards are peers. */
