@@ -71,6 +71,11 @@ public record CandidateEdit(EditableProgram editable, List<Change> changes, bool
         rescheduled);
   }
 
+  /** Analyzes the author's rules, without those of reliable channels. */
+  ValueFlow flow() {
+    return new ValueFlow(editable.withOrdinaryChannels());
+  }
+
   ParsedProgram source() {
     return editable.tree();
   }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Enumerates the edits that may relieve a component. It neither plans nor tests them. */
 public final class CandidateEdits {
@@ -74,6 +75,11 @@ public final class CandidateEdits {
       found.addAll(SeparateCounter.of(start, component));
       found.addAll(StripedWatermark.of(start, component));
       SplitChannels.of(start, component).ifPresent(found::add);
+      Stream.concat(
+              found.isEmpty() ? RestoredKey.of(start, component).stream() : Stream.empty(),
+              ReliableHops.of(start, component).stream())
+          .filter(edit -> isPartitionable(edit, component))
+          .forEach(found::add);
     }
     CountsAtLeast.of(start, component).ifPresent(found::add);
     return Collections.unmodifiableList(found);
@@ -82,7 +88,7 @@ public final class CandidateEdits {
   /** Lists the edits that make one value the key of the whole component. */
   private static List<CandidateEdit> keyed(CandidateEdit start, String component) {
     List<CandidateEdit> found = new ArrayList<>();
-    for (KeyCandidate key : KeyCandidate.of(new ValueFlow(start.program()))) {
+    for (KeyCandidate key : KeyCandidate.of(start.flow())) {
       CarriedColumn.of(start, component, key).ifPresent(found::add);
       KeyedMessages.of(start, component, key)
           .ifPresent(split ->

@@ -51,17 +51,16 @@ final class CarriedColumn {
             change.summary() + ", together with the client",
             change.differences(),
             change.notes());
-    return of(byId, component, KeyCandidate.client(new ValueFlow(byId.program())))
+    return of(byId, component, KeyCandidate.client(byId.flow()))
         .map(next -> byId.then(next.editable(), both))
         .orElse(byId);
   }
 
   private Declaration declaration(Declaration declaration) {
     return switch (declaration) {
-      case Declaration.Channel(var name, var columns, var rows, var mayRepeat, _, var span)
-          when propagation.widened().containsKey(name) ->
-          new Declaration.Channel(
-              name, Names.appended(columns, key.column()), rows, mayRepeat, span);
+      case Declaration.Channel channel when propagation.widened().containsKey(channel.name()) ->
+          channel.with(
+              channel.name(), Names.appended(channel.columns(), key.column()), channel.rows());
       case Declaration.Component component -> component(component);
       case Declaration.Test test ->
           AdaptedTests.withNewColumn(test, propagation.widened().keySet());

@@ -222,7 +222,7 @@ record KeyCandidate(ValueFlow flow, Domain domain, Declaration.Column column) {
   }
 
   /** Returns the terms by which a head groups, if it has an aggregate. */
-  private static Optional<List<Term>> group(Rule.Head head) {
+  static Optional<List<Term>> group(Rule.Head head) {
     List<Term> terms = TermTree.of(head);
     return terms.stream()
         .filter(Term.Aggregate.class::isInstance)

@@ -68,7 +68,7 @@ final class KeyedMessages {
     return switch (statement) {
       case Declaration.Component component ->
           component.withBody(component.body().stream().map(this::statement).toList());
-      case Declaration.Channel(var name, var columns, var rows, var mayRepeat, _, var span)
+      case Declaration.Channel(var name, var columns, var rows, var mayRepeat, _, _, var span)
           when keys.containsKey(name) ->
           new Declaration.Channel(
               name, withKey(name, columns, rows), withoutKey(name, rows), mayRepeat, span);

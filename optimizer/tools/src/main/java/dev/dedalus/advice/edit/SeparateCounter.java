@@ -60,7 +60,7 @@ final class SeparateCounter {
   }
 
   static List<CandidateEdit> of(CandidateEdit edit, String name) {
-    ValueFlow flow = new ValueFlow(edit.program());
+    ValueFlow flow = edit.flow();
     Declaration.Component component = edit.component(name);
     if (edit.program().component(name).recoversFromPeers()
         || component.statements(Declaration.Table.class).size() < 2) {

@@ -171,7 +171,13 @@ final class SplitChannels {
             Stream.of(
                 one,
                 new Declaration.Channel(
-                    twin(one.name()), one.columns(), one.rows(), one.mayRepeat(), Span.NONE));
+                    twin(one.name()),
+                    one.columns(),
+                    one.rows(),
+                    one.mayRepeat(),
+                    Optional.empty(),
+                    one.reliable(),
+                    Span.NONE));
         case Declaration.RuleStatement(Rule rule) ->
             sending(readers.contains(rule) ? reading(rule) : rule)
                 .map(Declaration.RuleStatement::new);

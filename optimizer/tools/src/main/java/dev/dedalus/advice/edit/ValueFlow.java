@@ -121,6 +121,15 @@ final class ValueFlow {
         .part(String.valueOf(index));
   }
 
+  /** Returns the domain of a variable, in the rule that begins where this one does. */
+  Optional<Domain> variable(String component, Rule rule, String name) {
+    return rules.stream()
+        .filter(
+            one -> one.component().equals(component) && one.rule().span().hasSameStart(rule.span()))
+        .flatMap(one -> Stream.ofNullable(one.variables().get(name)))
+        .findFirst();
+  }
+
   /** Returns the name that a relation has in tests, which is unique in the program. */
   String qualified(String component, String relation) {
     return program.globals().containsKey(relation)

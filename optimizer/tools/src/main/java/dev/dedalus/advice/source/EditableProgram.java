@@ -4,6 +4,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.semantics.notation.Notation;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.IncludedText;
@@ -70,6 +71,19 @@ public final class EditableProgram {
 
   public CheckedProgram checked() {
     return checked;
+  }
+
+  /** Returns the program as if no channel were reliable, so that it has no rules for that. */
+  public CheckedProgram withOrdinaryChannels() {
+    boolean isExpanded =
+        checked.service().isEmpty()
+            && written.declarations(Declaration.Channel.class).stream()
+                .anyMatch(channel -> channel.reliable().isPresent());
+    return isExpanded
+        ? Checker.checkLowered(Notation.lower(written, false).program(), checked.parameters())
+            .program()
+            .orElseThrow()
+        : checked;
   }
 
   /**
