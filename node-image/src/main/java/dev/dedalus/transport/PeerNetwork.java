@@ -1,9 +1,9 @@
 package dev.dedalus.transport;
 
-import dev.dedalus.health.FirstWarnings;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.health.FirstWarnings;
 import dev.dedalus.health.Log;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.transport.address.AddressBook;
