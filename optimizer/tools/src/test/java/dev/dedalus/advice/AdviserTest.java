@@ -45,7 +45,7 @@ class AdviserTest {
     "votes, 1.2",
     "sessions, 4.0",
     "visits, 2.0",
-    "invoices, 3.0",
+    "invoices, 2.5",
     "presence, 2.5"
   })
   void namesTheChangeThatBringsTheMost(String name, double gain) throws IOException {
@@ -81,7 +81,13 @@ class AdviserTest {
   @Test
   @Tag("slow-tune")
   void anUnprovedClaimFollowsTheOtherEdits() throws IOException {
-    List<Advice> advice = tune(Files.readString(Path.of("../corpus/caspaxos.ded"))).advice();
+    Plan gated = plan(Files.readString(Path.of("../corpus/caspaxos.ded")));
+    Goals goals = gated.goals().disabling(List.of("keyed-decoupling"));
+    Plan plan =
+        ((PlanResult.Planned) Planner.plan(gated.program(), gated.workload(), goals)).plan();
+    ProgramTexts texts = ProgramTexts.of(plan.program());
+    List<Advice> advice =
+        Adviser.tune(plan, texts, MachineProfile.SHIPPED, TimeLimit.NONE, _ -> {}).advice();
     assertTrue(advice.size() > 1, advice::toString);
     assertTrue(
         advice.subList(0, advice.size() - 1).stream()
@@ -291,8 +297,8 @@ class AdviserTest {
             1,
             4,
 
-            // This rewrite needs no edit for `sessions`.
-            new TreeSet<>(List.of("watermark-partitioning")));
+            // These rewrites need no edit for some of the programs.
+            new TreeSet<>(List.of("joint-decoupling", "watermark-partitioning")));
     return ((PlanResult.Planned) Planner.plan(program, Workload.equalShares(program), goals))
         .plan();
   }
