@@ -4,6 +4,7 @@ import dev.dedalus.transport.AnswerCredit.Priority;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,21 +32,19 @@ public final class ShardCredit {
 
   /** Returns which node's quota is exceeded and by what, or null if none is. */
   public @Nullable String exceeded() {
-    for (Hosts each : hosts) {
-      String reason = each.credit().exceeded();
-      if (reason != null) {
-        return reason;
-      }
-    }
-    return null;
+    return first(RouterCredit::exceeded);
   }
 
   /** Returns a node with a reliable channel at its limit, or null if there is none. */
   public @Nullable String backlogged() {
+    return first(RouterCredit::backlogged);
+  }
+
+  private @Nullable String first(Function<RouterCredit, @Nullable String> report) {
     for (Hosts each : hosts) {
-      String node = each.credit().backlogged();
-      if (node != null) {
-        return node;
+      String text = report.apply(each.credit());
+      if (text != null) {
+        return text;
       }
     }
     return null;
