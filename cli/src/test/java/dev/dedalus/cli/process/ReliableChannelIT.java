@@ -80,6 +80,7 @@ class ReliableChannelIT {
   }
 
   @Test
+  @Tag("slow-kills")
   void aFullBacklogRefusesOnlySendersAndSurvivesKillsOfBothEnds() throws Exception {
     try (Running running = start(PROGRAM)) {
       assertEquals(200, burst(running, 1));
