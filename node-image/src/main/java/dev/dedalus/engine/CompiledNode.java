@@ -1,5 +1,7 @@
 package dev.dedalus.engine;
 
+import dev.dedalus.engine.codegen.StageGenerator;
+import dev.dedalus.engine.codegen.EngineState;
 import dev.dedalus.engine.codegen.RuleGenerator;
 import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.engine.io.DurableState;
@@ -144,10 +146,12 @@ public final class CompiledNode {
             memory,
             cogroupRowsMax);
     this.storedRows = new StoredRowCount(given, stores);
-    this.code = RuleGenerator.compile(plan.order(), stores, joins, codec, worklist, shared);
+    EngineState engine = new EngineState(stores, codec, worklist, shared);
+ this.code = RuleGenerator.compile(plan.order(), joins, engine);
     StageSchedule schedule =
         new StageSchedule(given, plan, joins, stores, code, codec, worklist, stageOf);
-    this.batchBuilder = new StepBatchBuilder(given.gates().handedOver());
+    worklist.runWith(StageGenerator.compile(schedule, catalog, engine));
+ this.batchBuilder = new StepBatchBuilder(given.gates().handedOver());
     this.wiring =
         new DeltaWiring(
             given,
@@ -248,7 +252,7 @@ public final class CompiledNode {
       endFirstStep();
     }
     sweepBlobs();
-    memory.endStep(budget.derived() + budget.deleted());
+    memory.endStep(budget.derived(), budget.deleted());
     return new Result(
         sends, unsent() - before, batchBuilder.batches(first), standing, ticks, budget.derived());
   }

@@ -6,7 +6,6 @@ import dev.dedalus.engine.operators.FixpointOperator;
 import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.NodeStores;
 import dev.dedalus.engine.operators.RegisterRelation;
-import dev.dedalus.engine.operators.RuleStage;
 import dev.dedalus.engine.operators.StageSchedule;
 import dev.dedalus.engine.operators.StageWorklist;
 import dev.dedalus.engine.operators.TransientRelation;
@@ -30,7 +29,7 @@ final class TickLoop {
    */
   static final int BOOKKEEPING_TICKS = 4;
 
-  private final Runnable[] stages;
+  
   private final StageWorklist worklist;
   private final NodeStores stores;
   private final @Nullable RegisterRelation[] registers;
@@ -39,6 +38,7 @@ final class TickLoop {
   private final CogroupOperator[] allCogroups;
   private final @Nullable HeadSink full;
   private final List<Integer> levelStarts;
+ private final int stageCount;
   private long ticks;
   private int level;
 
@@ -60,7 +60,7 @@ final class TickLoop {
       @Nullable HeadSink full) {
     this.full = full;
     this.batchBuilder = batchBuilder;
-    this.stages = schedule.stages().toArray(Runnable[]::new);
+    this.stageCount = schedule.stages().size();
     this.levelStarts = schedule.levelStarts();
     this.worklist = worklist;
     this.stores = stores;
@@ -84,9 +84,7 @@ final class TickLoop {
         input.take((int) ticks);
       }
       beginTick();
-      for (int next = worklist.take(0); next >= 0; next = worklist.take(next)) {
-        run(stages[next]);
-      }
+      worklist.run(0, stageCount);
       finishTick();
     } while (!worklist.isQuiet() || ticks <= input.last());
     return end();
@@ -135,30 +133,12 @@ final class TickLoop {
     if (level == 0) {
       beginTick();
     }
-    int end = levelStarts.get(level + 1);
-    for (int next = worklist.take(levelStarts.get(level), end);
-        next >= 0;
-        next = worklist.take(next, end)) {
-      run(stages[next]);
-    }
+    worklist.run(levelStarts.get(level), levelStarts.get(level + 1));
     level = (level + 1) % (levelStarts.size() - 1);
     if (level == 0) {
       finishTick();
     }
     return new PausedStep.Output(batchBuilder.takeRecent(), level == 0 && worklist.isQuiet());
-  }
-
-  /**
-   * Runs a stage. Two type checks cover nearly all stages and are faster than a megamorphic call.
-   */
-  private static void run(Runnable stage) {
-    if (stage instanceof CountedRelation rows) {
-      rows.run();
-    } else if (stage instanceof RuleStage rule) {
-      rule.run();
-    } else {
-      stage.run();
-    }
   }
 
   private void confirmForgets() {

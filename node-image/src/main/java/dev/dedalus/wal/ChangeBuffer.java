@@ -75,7 +75,11 @@ public final class ChangeBuffer {
   public void end() {
     int length = block.writerIndex() - lengthAt - Integer.BYTES;
     block.setIntLE(lengthAt, length);
-    growthBytes += (long) sign * (ChangeCursor.HEAD + length);
+    count(sign, length);
+  }
+
+  private void count(int direction, int length) {
+    growthBytes += (long) direction * (ChangeCursor.HEAD + length);
     if (heldBytes() > heldBytesMax || (overflow != null && overflowSegments != null)) {
       writeOverflow();
     }
@@ -127,8 +131,17 @@ public final class ChangeBuffer {
 
   /** Appends the insertion or deletion of a row that is already in the wire encoding. */
   public void add(int relation, boolean comes, WireInput row) {
-    begin(relation, comes).writeBytes(row.array(), row.position(), row.left());
-    end();
+    add(relation, comes, row.array(), row.position(), row.left());
+  }
+
+  /** Appends the change of the row in a range of an array, with fewer checks than {@link #begin}. */
+  public void add(int relation, boolean comes, byte[] row, int from, int length) {
+    int at = block.writerIndex();
+    byte[] bytes = block.ensureWritable(ChangeCursor.HEAD + length).array();
+    ChangeCursor.writeHead(bytes, at, relation, comes, length);
+    System.arraycopy(row, from, bytes, at + ChangeCursor.HEAD, length);
+    block.writerIndex(at + ChangeCursor.HEAD + length);
+    count(comes ? 1 : -1, length);
   }
 
   /** Records the start of an incarnation, which must be later than all earlier ones. */

@@ -104,10 +104,15 @@ final class ChangeCursor implements Comparable<ChangeCursor> {
     return (int) Bytes.LITTLE_INT.get(bytes, at + Short.BYTES);
   }
 
+  /** Writes the bytes that precede the row of a change. */
+  static void writeHead(byte[] bytes, int at, int relation, boolean comes, int length) {
+    Bytes.LITTLE_SHORT.set(bytes, at, (short) (comes ? relation : relation | ChangeBuffer.GOES));
+    Bytes.LITTLE_INT.set(bytes, at + Short.BYTES, length);
+  }
+
   /** Marks the change at an offset as an insertion or a deletion, in place. */
   static void turn(byte[] bytes, int at, boolean comes) {
-    int relation = relation(bytes, at);
-    Bytes.LITTLE_SHORT.set(bytes, at, (short) (comes ? relation : relation | ChangeBuffer.GOES));
+    writeHead(bytes, at, relation(bytes, at), comes, length(bytes, at));
   }
 
   /** Passes all remaining row changes to a sink. */

@@ -1,5 +1,7 @@
 package dev.dedalus.engine.codegen;
 
+import dev.dedalus.value.Value;
+import dev.dedalus.engine.operators.Stage;
 import dev.dedalus.engine.operators.CountedRelation;
 import dev.dedalus.engine.operators.FunctionCall;
 import dev.dedalus.engine.operators.NodeStores;
@@ -48,31 +50,83 @@ import java.util.stream.IntStream;
 final class BodyGenerator {
   private final CodeBuilder code;
   private final NodeStores stores;
-  private final RuleObjects objects;
+  private final LeafCodec codec;
+ private final RuleObjects objects;
   private final StageWorklist worklist;
   private final TermGenerator terms;
   private final SmallRowSetGenerator smallSets;
-  private final HeadGenerator heads;
+  private final TransientRowsGenerator transients;
+ private final HeadGenerator heads;
   private final ScanGenerator scans;
   private final RuleContext context;
   private Map<Instruction.Lookup, ScanPlan> scanPlans = Map.of();
 
-  BodyGenerator(
-      CodeBuilder code,
-      NodeStores stores,
-      RuleObjects objects,
-      LeafCodec codec,
-      StageWorklist worklist,
-      RuleContext context) {
+  BodyGenerator(CodeBuilder code, EngineState engine, RuleObjects objects, RuleContext context) {
     this.code = code;
-    this.stores = stores;
+    this.stores = engine.stores();
+ this.codec = engine.codec();
     this.objects = objects;
-    this.worklist = worklist;
+    this.worklist = engine.worklist();
     this.context = context;
     this.terms = new TermGenerator(code, objects, codec, worklist.budget.work);
     this.smallSets = new SmallRowSetGenerator(code, objects, terms);
     this.scans = new ScanGenerator(code, stores, objects, terms);
-    this.heads = new HeadGenerator(code, objects, terms, context);
+    this.transients = new TransientRowsGenerator(code, objects, terms, worklist);
+ this.heads = new HeadGenerator(code, objects, terms, transients, context);
+  }
+
+  /** Emits a transient or cogroup rule, which loops over all rows of its first literal. */
+  void fromAll(JoinPlans.Start start, Label end) {
+    int store = start.store();
+    int row = code.allocateLocal(TypeKind.INT);
+    if (context.scope() == null && start.threshold().isPresent()) {
+      objects.load(code, start.threshold().get().in(stores.table(store), stores.columns(store), codec));
+      RuntimeMember.EXTREME_ROW.emit(code).istore(row).iload(row).iflt(end);
+      from(start, row, end);
+      return;
+    }
+    // The test at the end shows the JIT compiler whether the loop ever repeats.
+    top(store).ifeq(end).iconst_0().istore(row);
+    Label loop = code.newBoundLabel();
+    Label next = code.newLabel();
+    from(start, row, next);
+    code.labelBinding(next);
+    // If the literal binds nothing, further rows would derive the same rows again.
+    if (start.occurrence().columns().size() > 0) {
+      code.iinc(row, 1).iload(row);
+      top(store).if_icmplt(loop);
+    }
+  }
+
+  private CodeBuilder top(int store) {
+    SmallRowSet smallSet = context.smallSet(store);
+    return smallSet == null
+        ? RuntimeMember.TABLE_TOP.emit(objects.load(code, stores.table(store)))
+        : RuntimeMember.SMALL_SET_TOP.emit(objects.load(code, smallSet));
+  }
+
+  /** Emits the head of a reduction whose body has one row. */
+  void reduceOnlyRow(Stage.Reduction reduction) {
+    enter(reduction.rule());
+    int row = code.allocateLocal(TypeKind.INT);
+    code.iconst_0().istore(row);
+    int arity = stores.columns(reduction.body()).types().size();
+    IndexList all = new IndexList(IntStream.range(0, arity).boxed().toList());
+    read(reduction.body(), row, all, all);
+    List<Operand> columns = new ArrayList<>();
+    for (Stage.Source source : reduction.columns()) {
+      columns.add(
+          switch (source) {
+            case Stage.Source.Column(int number) -> terms.slot(number);
+            case Stage.Source.Constant(long value) -> terms.constant(Value.of(value));
+          });
+    }
+    heads.write(stores.headOf(reduction.head()), columns);
+  }
+
+  private void enter(int rule) {
+    RuntimeMember.WORK_ENTER.emit(objects.load(code, worklist.budget.work).loadConstant(rule));
+    visit();
   }
 
   /** Emits a body for one row of its first literal, whose number is in a local variable. */
@@ -82,9 +136,7 @@ final class BodyGenerator {
     if (!context.isTransient()) {
       heads.skipIgnoredRetraction(stores.headOf(start.head()), fail);
     }
-    RuntimeMember.WORK_ENTER.emit(
-        objects.load(code, worklist.budget.work).loadConstant(join.rule()));
-    visit();
+    enter(join.rule());
     read(start.store(), row, join.columns(), join.slots());
     if (context.scope() == null) {
       heads.read(stores.table(start.store()), row, terms.byColumn(join.columns(), join.slots()));
@@ -135,6 +187,8 @@ final class BodyGenerator {
         smallSets.size(smallSet);
       } else if (context.rows(stores, store) != null) {
         RuntimeMember.RELATION_SIZE.emit(objects.load(code, stores.rows(store)));
+      } else if (context.readsTransient(stores, store)) {
+        top(store);
       } else {
         RuntimeMember.TABLE_SIZE.emit(objects.load(code, context.table(stores, store)));
       }
@@ -191,17 +245,19 @@ final class BodyGenerator {
     Index index = context.index(stores, lookup.store(), lookup.index());
     int row = code.allocateLocal(TypeKind.INT);
     ScanPlan plan = scanPlans.get(lookup);
-    Runnable first = () -> first(index, terms.slots(lookup.key()));
-    Runnable successor = () -> RuntimeMember.INDEX_NEXT.emit(objects.load(code, index).iload(row));
+    Runnable first = () -> first(lookup.store(), lookup.index(), terms.slots(lookup.key()));
+    Runnable successor =
+        context.readsTransient(stores, lookup.store())
+            ? () -> transients.next(stores.table(lookup.store()), index, row)
+            : () -> RuntimeMember.INDEX_NEXT.emit(objects.load(code, index).iload(row));
     if (plan == null) {
       first.run();
     } else {
       successor = scans.start(lookup, plan, row, first, successor, fail);
     }
-    code.istore(row);
+    code.dup().istore(row).iflt(fail);
     Label loop = code.newBoundLabel();
     Label next = code.newLabel();
-    code.iload(row).iflt(fail);
     if (lookup.hides() != 0 && !context.isTransient()) {
       Label visible = code.newLabel();
       code.iload(context.sign()).loadConstant(lookup.hides()).if_icmpne(visible);
@@ -223,10 +279,19 @@ final class BodyGenerator {
     code.labelBinding(next);
     visit();
     successor.run();
-    code.istore(row).goto_(loop);
+    code.dup().istore(row).ifge(loop).goto_(fail);
   }
 
-  /** Pushes the first row that has a key. */
+  /** Pushes the first row that has a key in an index of a store. */
+  private void first(int store, int number, List<Operand> key) {
+    Index index = context.index(stores, store, number);
+    if (context.readsTransient(stores, store)) {
+      transients.first(stores.table(store), stores.indexed(store, number), key, () -> first(index, key));
+    } else {
+      first(index, key);
+    }
+  }
+
   private void first(Index index, List<Operand> key) {
     terms.store(index.key, key);
     RuntimeMember first =
@@ -244,8 +309,10 @@ final class BodyGenerator {
             case AntiJoin.KeyPart.Constant(var value) -> terms.constant(value);
           });
     }
-    first(stores.index(join.store(), join.index()), key);
-    code.ifge(fail);
+    Label holds = code.newLabel();
+    skipIfEmpty(new IndexList(List.of(join.store())), holds);
+    first(join.store(), join.index(), key);
+    code.ifge(fail).labelBinding(holds);
     write(absent.next(), fail);
   }
 
@@ -275,18 +342,20 @@ final class BodyGenerator {
       return;
     }
     int row = code.allocateLocal(TypeKind.INT);
-    Table table = context.table(stores, contains.store());
-    terms.store(table.key, terms.slots(contains.key()));
-    CountedRelation rows = context.rows(stores, contains.store());
-    if (rows == null) {
-      RuntimeMember.TABLE_FIND.emit(objects.load(code, table));
-    } else {
-      RuntimeMember.RELATION_FIND.emit(objects.load(code, rows));
-    }
-    code.istore(row);
     Label holds = code.newLabel();
     Label absent = contains.expected() ? fail : holds;
-    code.iload(row).iflt(absent);
+    int store = contains.store();
+    List<Operand> key = terms.slots(contains.key());
+    if (context.readsTransient(stores, store)) {
+      Table table = stores.table(store);
+      transients.first(table, IntStream.range(0, table.width).toArray(), key, () -> find(store, key));
+    } else {
+      if (!contains.expected()) {
+        skipIfEmpty(new IndexList(List.of(store)), absent);
+      }
+      find(store, key);
+    }
+    code.dup().istore(row).iflt(absent);
     if (contains.hides() != 0 && !context.isTransient()) {
       Label visible = code.newLabel();
       code.iload(context.sign()).loadConstant(contains.hides()).if_icmpne(visible);
@@ -298,6 +367,18 @@ final class BodyGenerator {
     }
     code.labelBinding(holds);
     write(contains.next(), fail);
+  }
+
+  /** Pushes the number of a whole row, or a negative number. */
+  private void find(int store, List<Operand> columns) {
+    Table table = context.table(stores, store);
+    terms.store(table.key, columns);
+    CountedRelation rows = context.rows(stores, store);
+    if (rows == null) {
+      RuntimeMember.TABLE_FIND.emit(objects.load(code, table));
+    } else {
+      RuntimeMember.RELATION_FIND.emit(objects.load(code, rows));
+    }
   }
 
   private void write(Instruction.Enumerate enumerate, Label fail) {

@@ -29,20 +29,14 @@ final class ChunkedRuleSet extends CompiledRuleSet {
     }
   }
 
-  @Override
-  public Entry entry(int rule) {
-    return classes[rule / RuleChunk.JOINS_MAX].entry(rule % RuleChunk.JOINS_MAX);
-  }
+  
 
   @Override
   public CompiledRuleSet readersOf(int store) {
     return readers[store].length == 1 ? readers[store][0] : this;
   }
 
-  @Override
-  public void runTransient(int rule) {
-    classes[rule / RuleChunk.JOINS_MAX].runTransient(rule % RuleChunk.JOINS_MAX);
-  }
+  
 
   @Override
   public void runIncremental(int store, int row, int sign) {

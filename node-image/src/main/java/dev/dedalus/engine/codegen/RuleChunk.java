@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The join orders that go into one generated class. Most nodes have one chunk. A large node needs
+ * The join orders that go into one generated class, without those of transient rules. Most nodes have one chunk. A large node needs
  * several, because a class has a limited constant pool, and the methods that dispatch to its rules
  * must stay short enough for the JIT compiler.
  */
@@ -23,7 +23,7 @@ record RuleChunk(JoinPlans joins) {
 
       JoinPlans joins =
           new JoinPlans(
-              slice(all.transients(), from),
+              List.of(),
               slice(all.incremental(), from),
               slice(all.constant(), from),
               chunks.isEmpty() ? all.cogrouped() : List.of(),
@@ -45,8 +45,7 @@ record RuleChunk(JoinPlans joins) {
   }
 
   private static boolean isEmpty(JoinPlans joins) {
-    return joins.transients().isEmpty()
-        && joins.incremental().isEmpty()
+    return joins.incremental().isEmpty()
         && joins.constant().isEmpty()
         && joins.recursive().isEmpty();
   }

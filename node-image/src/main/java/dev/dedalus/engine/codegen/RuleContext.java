@@ -1,5 +1,6 @@
 package dev.dedalus.engine.codegen;
 
+import dev.dedalus.engine.operators.TransientRelation;
 import dev.dedalus.engine.operators.CountedRelation;
 import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.NodeStores;
@@ -59,6 +60,11 @@ record RuleContext(int row, int sign, boolean negated, @Nullable RuleScope scope
     return closure(store) == null && stores.owner(store) instanceof CountedRelation rows
         ? rows
         : null;
+  }
+
+  /** Whether the rule reads a store from a {@link TransientRelation}. */
+  boolean readsTransient(NodeStores stores, int store) {
+    return closure(store) == null && stores.owner(store) instanceof TransientRelation;
   }
 
   /** Returns the sink for the rows that the rule derives. */

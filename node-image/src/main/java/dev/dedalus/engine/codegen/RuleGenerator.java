@@ -39,104 +39,46 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates the class for each {@link RuleChunk}, with one method for each join order of each rule.
+ * Generates the class for each {@link RuleChunk}, with one method for each join order of each rule
+ * that is not transient.
  */
 public final class RuleGenerator {
-  /** The JIT compiler does not compile longer methods. */
-  static final int METHOD_BYTES_MAX = 8_000;
-
   private static final ClassDesc SELF = ClassDesc.of(RuleGenerator.class.getPackageName(), "Rules");
   private static final MethodTypeDesc ON_CHANGE = MethodTypeDesc.of(CD_void, CD_int, CD_int);
 
   private final List<Integer> order;
+  private final EngineState engine;
   private final NodeStores stores;
   private final JoinPlans joins;
-
-  private final LeafCodec codec;
-  private final StageWorklist worklist;
   private final RuleObjects objects;
 
   private RuleGenerator(
-      List<Integer> order,
-      NodeStores stores,
-      RuleChunk chunk,
-      LeafCodec codec,
-      StageWorklist worklist,
-      boolean shared) {
-    this.objects = new RuleObjects(SELF, shared);
+      List<Integer> order, EngineState engine, RuleChunk chunk, RuleObjects objects) {
     this.order = order;
-    this.stores = stores;
+    this.engine = engine;
+    this.stores = engine.stores();
     this.joins = chunk.joins();
-
-    this.codec = codec;
-    this.worklist = worklist;
+    this.objects = objects;
   }
 
   /**
    * Generates and loads the code.
    *
    * @param order all stores in dependency order
-   * @param shared the classes of the process's other shards; empty if it has only one
    * @throws NotCompiledException if a rule is too long
    */
-  public static CompiledRuleSet compile(
-      List<Integer> order,
-      NodeStores stores,
-      JoinPlans joins,
-      LeafCodec codec,
-      StageWorklist worklist,
-      Optional<SharedRuleClasses> shared) {
+  public static CompiledRuleSet compile(List<Integer> order, JoinPlans joins, EngineState engine) {
     List<RuleChunk> chunks = RuleChunk.of(joins);
     Function<RuleChunk, CompiledRuleSet> generator =
         chunk ->
-            shared
-                .flatMap(classes ->
-                    new RuleGenerator(order, stores, chunk, codec, worklist, true).share(classes))
-                .orElseGet(
-                    () -> new RuleGenerator(order, stores, chunk, codec, worklist, false).load());
+            new RuleClass<>(
+                    SELF,
+                    CompiledRuleSet.class,
+                    (type, objects) -> new RuleGenerator(order, engine, chunk, objects).write(type))
+                .instantiate(engine.shared());
     return chunks.size() == 1
         ? generator.apply(chunks.getFirst())
-        : new ChunkedRuleSet(chunks, stores.size(), generator);
-  }
-
-  private CompiledRuleSet load() {
-    return HiddenClasses.load(
-        MethodHandles.lookup(), generate(this::write), CompiledRuleSet.class, objects.objects());
-  }
-
-  /** Returns empty if the code is too long with fields, which take more bytes than constants. */
-  private Optional<CompiledRuleSet> share(SharedRuleClasses classes) {
-    try {
-      byte[] bytes =
-          generate(type -> {
-            write(type);
-            objects.writeFields(type);
-          });
-      return Optional.of(classes.instantiate(bytes, objects.objects()));
-    } catch (NotCompiledException tooLong) {
-      return Optional.empty();
-    }
-  }
-
-  private static byte[] generate(Consumer<ClassBuilder> members) {
-    byte[] bytes;
-    try {
-      bytes = HiddenClasses.write(SELF, CompiledRuleSet.class, members);
-    } catch (IllegalArgumentException tooLarge) {
-      // The class file library reports a method or a constant pool over its 64 KiB limit this way.
-      throw new NotCompiledException("the rules do not fit in a class: " + tooLarge.getMessage());
-    }
-    checkLengths(ClassFile.of().parse(bytes));
-    return bytes;
-  }
-
-  private static void checkLengths(ClassModel code) {
-    for (MethodModel method : code.methods()) {
-      int length = method.code().map(found -> ((CodeAttribute) found).codeLength()).orElse(0);
-      if (length > METHOD_BYTES_MAX && !method.methodName().equalsString(INIT_NAME)) {
-        throw new NotCompiledException("a rule takes " + length + " bytes of code");
-      }
-    }
+        : new ChunkedRuleSet(chunks, engine.stores().size(), generator);
   }
 
   private void write(ClassBuilder type) {
@@ -146,11 +88,6 @@ public final class RuleGenerator {
 
   /** Writes the private methods, one for each join. */
   private void writeJoins(ClassBuilder type) {
-    for (int i = 0; i < joins.transients().size(); i++) {
-      JoinPlans.Start start = joins.transients().get(i);
-      type.withMethodBody(
-          "runTransient" + i, MTD_void, ACC_PRIVATE, code -> writeAll(code, start, null));
-    }
     for (int i = 0; i < joins.constant().size(); i++) {
       Instruction rule = joins.constant().get(i);
       type.withMethodBody("runConstant" + i, MTD_void, ACC_PRIVATE, code -> writeOnce(code, rule));
@@ -191,15 +128,6 @@ public final class RuleGenerator {
                 code,
                 IntStream.range(0, joins.cogrouped().size()),
                 i -> code.aload(0).invokevirtual(SELF, "runCogroup" + i + "_", MTD_void)));
-    type.withMethodBody(
-        "runTransient",
-        number,
-        ClassFile.ACC_PUBLIC,
-        code ->
-            choose(
-                code,
-                IntStream.range(0, joins.transients().size()),
-                i -> call(code, "runTransient", i)));
     type.withMethodBody(
         "runConstant",
         number,
@@ -285,44 +213,12 @@ public final class RuleGenerator {
         });
   }
 
-  /** Emits a transient or cogroup rule, which loops over all rows of its first literal. */
-  private void writeAll(
-      CodeBuilder code, JoinPlans.Start start, @Nullable CogroupOperator cogroups) {
-    BodyGenerator body =
-        new BodyGenerator(code, stores, objects, codec, worklist, RuleContext.in(cogroups));
-    Occurrence join = start.occurrence();
+  /** Emits a cogroup rule. */
+  private void writeAll(CodeBuilder code, JoinPlans.Start start, CogroupOperator cogroups) {
+    BodyGenerator body = new BodyGenerator(code, engine, objects, RuleContext.in(cogroups));
     Label end = code.newLabel();
-    body.skipIfEmpty(join.joined(), end);
-    int row = code.allocateLocal(TypeKind.INT);
-    if (cogroups == null && start.threshold().isPresent()) {
-      MinMaxPruning.Search search =
-          start
-              .threshold()
-              .get()
-              .in(stores.table(start.store()), stores.columns(start.store()), codec);
-      objects.load(code, search);
-      RuntimeMember.EXTREME_ROW.emit(code).istore(row).iload(row).iflt(end);
-      body.from(start, row, end);
-      code.labelBinding(end).return_();
-      return;
-    }
-    code.iconst_0().istore(row);
-    Label loop = code.newBoundLabel();
-    Label next = code.newLabel();
-    SmallRowSet smallSet = cogroups == null ? null : cogroups.smallSet(start.store());
-    code.iload(row);
-    if (smallSet == null) {
-      RuntimeMember.TABLE_TOP.emit(objects.load(code, stores.table(start.store())));
-    } else {
-      RuntimeMember.SMALL_SET_TOP.emit(objects.load(code, smallSet));
-    }
-    code.if_icmpge(end);
-    body.from(start, row, next);
-    code.labelBinding(next);
-    // If the literal binds nothing, further rows would derive the same rows again.
-    if (join.columns().size() > 0) {
-      code.iinc(row, 1).goto_(loop);
-    }
+    body.skipIfEmpty(start.occurrence().joined(), end);
+    body.fromAll(start, end);
     code.labelBinding(end).return_();
   }
 
@@ -330,7 +226,7 @@ public final class RuleGenerator {
   private void writeOne(CodeBuilder code, JoinPlans.Start start) {
     Occurrence join = start.occurrence();
     RuleContext context = RuleContext.in(stores.recursionOf(start.head()));
-    BodyGenerator body = new BodyGenerator(code, stores, objects, codec, worklist, context);
+    BodyGenerator body = new BodyGenerator(code, engine, objects, context);
     Label end = code.newLabel();
     body.skipIfEmpty(join.joined(), end);
     body.from(start, code.parameterSlot(0), end);
@@ -342,11 +238,7 @@ public final class RuleGenerator {
     Occurrence join = start.occurrence();
     BodyGenerator body =
         new BodyGenerator(
-            code,
-            stores,
-            objects,
-            codec,
-            worklist,
+            code, engine, objects,
             new RuleContext(code.parameterSlot(0), code.parameterSlot(1), join.negated(), null));
     Label end = code.newLabel();
     body.skipIfEmpty(join.joined(), end);
@@ -361,7 +253,7 @@ public final class RuleGenerator {
     code.loadConstant(Table.NONE).istore(none).iconst_1().istore(sign);
     BodyGenerator body =
         new BodyGenerator(
-            code, stores, objects, codec, worklist, new RuleContext(none, sign, false, null));
+            code, engine, objects, new RuleContext(none, sign, false, null));
     Label end = code.newLabel();
     body.write(rule, end);
     code.labelBinding(end).return_();

@@ -66,7 +66,7 @@ final class RuleObjects {
   }
 
   /** Declares the fields, and a constructor that takes {@link #objects} as an array. */
-  void writeFields(ClassBuilder type) {
+  void writeFields(ClassBuilder type, Class<?> parent) {
     fields.forEach((use, name) ->
         type.withField(name, use.type(), ClassFile.ACC_PRIVATE | ClassFile.ACC_FINAL));
     type.withMethodBody(
@@ -75,7 +75,7 @@ final class RuleObjects {
         ClassFile.ACC_PUBLIC,
         code -> {
           code.aload(0)
-              .invokespecial(HiddenClasses.desc(CompiledRuleSet.class), INIT_NAME, MTD_void);
+              .invokespecial(HiddenClasses.desc(parent), INIT_NAME, MTD_void);
           fields.forEach((use, name) ->
               code.aload(0)
                   .aload(1)

@@ -15,6 +15,7 @@ import dev.dedalus.evaluate.WorkMeter;
 import dev.dedalus.evaluate.ir.OverflowCheck;
 import dev.dedalus.function.ArithmeticFailure;
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Opcode;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandles;
@@ -33,7 +34,10 @@ import java.util.function.Consumer;
  */
 final class RuntimeMember {
   static final RuntimeMember TABLE_PAGE = method(Table.class, "page", int.class);
-  static final RuntimeMember TABLE_TOP = field(Table.class, "top");
+  static final RuntimeMember RUN = method(Runnable.class, "run");
+ static final RuntimeMember TABLE_FIRST_PAGE = method(Table.class, "firstPage");
+ static final RuntimeMember TABLE_SET_TOP = assignment(Table.class, "top");
+ static final RuntimeMember TABLE_TOP = field(Table.class, "top");
   static final RuntimeMember TABLE_SIZE = method(Table.class, "size");
   static final RuntimeMember TABLE_FIND = method(Table.class, "find");
 
@@ -69,7 +73,9 @@ final class RuntimeMember {
   static final RuntimeMember BUDGET_COUNT_RANGE =
       method(StepBudget.class, "countRange", int.class, long.class, long.class, boolean.class);
   static final RuntimeMember WORK_ENTER = method(WorkMeter.class, "enter", int.class);
-  static final RuntimeMember WORK_VISIT = method(WorkMeter.class, "visit");
+  static final RuntimeMember WORK_START_RULE = method(WorkMeter.class, "startRule");
+ static final RuntimeMember BUDGET_COUNT_DERIVATION = method(StepBudget.class, "countDerivation");
+ static final RuntimeMember WORK_VISIT = method(WorkMeter.class, "visit");
   static final RuntimeMember BUDGET_COUNT_VALUE = method(StepBudget.class, "countValue", int.class);
   static final RuntimeMember AGGREGATE_FOLD = method(CogroupAggregate.class, "fold");
   static final RuntimeMember EXTREME_ROW = method(MinMaxPruning.Search.class, "row");
@@ -89,7 +95,7 @@ final class RuntimeMember {
     this.instruction = instruction;
   }
 
-  /** Emits the call or the read of the field. The receiver and arguments must be on the stack. */
+  /** Emits the call or the access to the field. The receiver and arguments must be on the stack. */
   CodeBuilder emit(CodeBuilder code) {
     instruction.accept(code);
     return code;
@@ -118,12 +124,20 @@ final class RuntimeMember {
   }
 
   private static RuntimeMember field(Class<?> owner, String name) {
+    return access(Opcode.GETFIELD, owner, name);
+  }
+
+  private static RuntimeMember assignment(Class<?> owner, String name) {
+    return access(Opcode.PUTFIELD, owner, name);
+  }
+
+  private static RuntimeMember access(Opcode opcode, Class<?> owner, String name) {
     try {
       ClassDesc declaring = accessible(owner);
       ClassDesc type = HiddenClasses.desc(owner.getField(name).getType());
-      return new RuntimeMember(code -> code.getfield(declaring, name, type));
+      return new RuntimeMember(code -> code.fieldAccess(opcode, declaring, name, type));
     } catch (ReflectiveOperationException missing) {
-      throw new LinkageError("generated code cannot read " + owner.getName() + "." + name, missing);
+      throw new LinkageError("generated code cannot use " + owner.getName() + "." + name, missing);
     }
   }
 

@@ -15,7 +15,7 @@ public final class SharedRuleClasses {
   private final Map<ByteBuffer, Class<?>> classes = new HashMap<>();
 
   /** Creates an instance whose fields hold the objects of one engine. */
-  CompiledRuleSet instantiate(byte[] bytes, List<Object> objects) {
+  Object instantiate(byte[] bytes, List<Object> objects) {
     try {
       Class<?> loaded = classes.get(ByteBuffer.wrap(bytes));
       if (loaded == null) {
@@ -23,7 +23,7 @@ public final class SharedRuleClasses {
         classes.put(ByteBuffer.wrap(bytes), loaded);
       }
       Object fields = objects.toArray();
-      return (CompiledRuleSet) loaded.getDeclaredConstructor(Object[].class).newInstance(fields);
+      return loaded.getDeclaredConstructor(Object[].class).newInstance(fields);
     } catch (ReflectiveOperationException defect) {
       throw new IllegalStateException("generated code does not load", defect);
     }

@@ -166,12 +166,22 @@ final class DurableRows implements RetentionListener {
     inserted.add(row);
   }
 
-  private boolean takeUnlogged(int row) {
+  /** A row that changes later could equal a staged one, which must not be logged. */
+  @Override
+  public boolean isUnlogged(int row) {
+    return staged == null && isMarked(row);
+  }
+
+  private boolean isMarked(int row) {
     int word = row / Long.SIZE;
-    if (word >= unlogged.length || (unlogged[word] & 1L << row) == 0) {
+    return word < unlogged.length && (unlogged[word] & 1L << row) != 0;
+  }
+
+  private boolean takeUnlogged(int row) {
+    if (!isMarked(row)) {
       return false;
     }
-    unlogged[word] &= ~(1L << row);
+    unlogged[row / Long.SIZE] &= ~(1L << row);
     return true;
   }
 
@@ -201,8 +211,7 @@ final class DurableRows implements RetentionListener {
 
   private void write(long[] cells, int from, boolean comes) {
     columns.write(encoded, cells, from);
-    encoded.write(changes.begin(number, comes));
-    changes.end();
+    changes.add(number, comes, encoded.array(), 0, encoded.size());
     encoded.clear();
   }
 

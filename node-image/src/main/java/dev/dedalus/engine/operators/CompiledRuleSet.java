@@ -1,24 +1,16 @@
 package dev.dedalus.engine.operators;
 
 /**
- * The entry points of the class that is generated for the rules of a node. The generator overrides
- * these methods by name.
+ * The entry points of the class that is generated for the rules of a node, other than the
+ * transient ones, which are {@link CompiledStages}. The generator overrides these methods by name.
  */
 public abstract class CompiledRuleSet {
-  /** The generated class of a transient rule, and the rule's number in it. */
-  public record Entry(CompiledRuleSet code, int rule) {}
-
-  public Entry entry(int rule) {
-    return new Entry(this, rule);
-  }
-
   /** Returns the smallest rule set that has all incremental rules that read a store. */
   public CompiledRuleSet readersOf(int store) {
     return this;
   }
 
-  /** Runs a transient rule on all rows of its first literal. */
-  public abstract void runTransient(int rule);
+  
 
   /** Runs the incremental rules that read a store, for an insertion (1) or a deletion (-1). */
   public abstract void runIncremental(int store, int row, int sign);

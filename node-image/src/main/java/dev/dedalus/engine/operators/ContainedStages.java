@@ -21,7 +21,7 @@ final class ContainedStages implements Runnable {
   private final LeafCodec codec;
   private final StageWorklist worklist;
   private final StepBudget budget;
-  private final List<Runnable> stages;
+  private final List<Stage> stages;
   private final Table offers;
   private final RequestMemory memory;
   private final int first;
@@ -38,7 +38,7 @@ final class ContainedStages implements Runnable {
       NodeStores stores,
       LeafCodec codec,
       StageWorklist worklist,
-      List<Runnable> stages) {
+      List<Stage> stages) {
     this.given = given;
     this.contained = contained;
     this.stores = stores;
@@ -56,6 +56,10 @@ final class ContainedStages implements Runnable {
     end = stages.size();
   }
 
+  boolean contains(int stage) {
+    return stage >= first && stage < end;
+  }
+
   @Override
   public void run() {
     int least = 0;
@@ -69,10 +73,7 @@ final class ContainedStages implements Runnable {
     memory.start(percent);
     budget.startRequest(percent, memory);
     try {
-      for (int next = worklist.take(first, end); next >= 0; next = worklist.take(next, end)) {
-        budget.work.startRule();
-        stages.get(next).run();
-      }
+      worklist.run(first, end);
       memory.checkResult(offers.cell(least, 1) != 0);
       budget.endRequest();
     } catch (StepException | FunctionException failure) {
@@ -88,7 +89,7 @@ final class ContainedStages implements Runnable {
     Abandonment abandonment =
         Abandonment.of(request, percent, failure, given.errors(), budget.work.rule());
     budget.abandonRequest(abandonment);
-    while (worklist.take(first, end) >= 0) {}
+    worklist.cancel(first, end);
     contained.all().forEach(store -> ((TransientRelation) stores.headOf(store)).discard());
     HeadSink signal = stores.headOf(contained.abandoned());
     codec.write(abandonment.fact().row(), signal.key());

@@ -1,5 +1,6 @@
 package dev.dedalus.engine.operators;
 
+import java.util.Arrays;
 import static dev.dedalus.engine.operators.RowStates.CARRIED;
 import static dev.dedalus.engine.operators.RowStates.DELETED;
 import static dev.dedalus.engine.operators.RowStates.FORGETTABLE;
@@ -26,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * retained from the previous tick. Changes are buffered and propagated one at a time in the
  * relation's stage, so a join sees the state just before or after a single change.
  */
-public final class CountedRelation extends RuleStage.Guard
-    implements HeadSinks.NextTickSink, Runnable, MemoryOwner {
+public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, MemoryOwner {
   public final Table table;
 
   public final RetentionTracker retention = new RetentionTracker();
@@ -49,6 +49,9 @@ public final class CountedRelation extends RuleStage.Guard
   private boolean ends;
   private boolean heldByNumber;
   private boolean limited = true;
+
+  /** Whether these are a register's rows, and only transient rules read their values. */
+  private boolean isOverwritable;
 
   /**
    * Creates an empty relation.
@@ -73,6 +76,9 @@ public final class CountedRelation extends RuleStage.Guard
   /** Sets the receiver of this relation's changes. */
   void propagateTo(DeltaDispatcher by) {
     dispatcher = by;
+    RegisterRelation holder = register;
+    isOverwritable =
+        holder != null && by.isEmpty() && Arrays.stream(indexes).allMatch(holder::keepsPlaceIn);
   }
 
   @Override
@@ -87,7 +93,6 @@ public final class CountedRelation extends RuleStage.Guard
   }
 
   /** Returns the number of present rows. */
-  @Override
   public int size() {
     return present;
   }
@@ -152,6 +157,21 @@ public final class CountedRelation extends RuleStage.Guard
   void hold(int row, int sign) {
     states.addSupport(row, sign);
     touch(row);
+  }
+
+  /**
+   * Replaces a register's row in place by one with the same key, unless an operator must see that
+   * as a deletion and an insertion.
+   */
+  boolean tryOverwrite(int row, long[] cells, int from) {
+    // If all rows are present, no other row has this key.
+    if (!isOverwritable || table.size() != present || states.has(row, TOUCHED | FORGETTABLE)) {
+      return false;
+    }
+    blobs.release(table, row);
+    table.overwrite(row, cells, from);
+    blobs.retain(table, row);
+    return true;
   }
 
   /** Marks the row in {@link #key} as retained from the previous tick. */
@@ -322,7 +342,6 @@ public final class CountedRelation extends RuleStage.Guard
   private void change(int row, boolean comes) {
     if (comes) {
       present++;
-      resumeRules();
       states.set(row, PRESENT);
       for (Index index : indexes) {
         index.add(row);

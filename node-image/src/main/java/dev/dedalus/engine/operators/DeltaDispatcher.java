@@ -23,6 +23,10 @@ final class DeltaDispatcher {
     this.others = others.toArray(DeltaListener[]::new);
   }
 
+  boolean isEmpty() {
+    return rules == null && others.length == 0;
+  }
+
   /** Propagates an insertion (1) or a deletion (-1). */
   void dispatch(int row, int sign) {
     if (rules != null) {

@@ -30,6 +30,10 @@ final class GroupByOperator implements MemoryOwner {
   private final long[] made;
   private final IntList rows = new IntList();
   private final IntList touched = new IntList();
+
+  /** The rows of a transient body at which the group changes, and its end. */
+  private final IntList runs = new IntList();
+
   private int[] counts = new int[8];
   private boolean[] marked = new boolean[8];
   private boolean[] hasHead = new boolean[8];
@@ -81,12 +85,19 @@ final class GroupByOperator implements MemoryOwner {
   }
 
   private void mark(int row, long[] cells, int from, int sign) {
+    mark(groupOf(cells, from), row, cells, from, sign);
+  }
+
+  private int groupOf(long[] cells, int from) {
     int group = groups.add(cells, from);
     if (group < 0) {
-      group = ~group;
-    } else {
-      add(group);
+      return ~group;
     }
+    add(group);
+    return group;
+  }
+
+  private void mark(int group, int row, long[] cells, int from, int sign) {
     counts[group] += sign;
     folds.follow(group, row, cells, from, sign);
     if (!marked[group]) {
@@ -154,15 +165,21 @@ final class GroupByOperator implements MemoryOwner {
   /** Aggregates a transient body. */
   void foldTransient() {
     budget.enter(rule.rule(), rule.head(), 0);
-    if (body.top == 1) {
-      foldOnlyRow();
-      return;
-    }
+    
     try {
+      int current = Table.NONE;
       for (int row = 0; row < body.top; row++) {
         budget.work.visit();
-        mark(row, 1);
+        long[] cells = body.page(row);
+        int from = body.offset(row);
+        // A join derives the rows of a group together.
+        if (current == Table.NONE || !groups.isSame(current, cells, from)) {
+          current = groupOf(cells, from);
+          runs.add(row);
+        }
+        mark(current, row, cells, from, 1);
       }
+      runs.add(body.top);
       for (int group = 0; group < groups.top; group++) {
         budget.work.visit();
         if (make(group)) {
@@ -172,16 +189,7 @@ final class GroupByOperator implements MemoryOwner {
     } finally {
       touched.clear();
       groups.clear();
-    }
-  }
-
-  private void foldOnlyRow() {
-    budget.work.visit(2, 0);
-    rows.clear();
-    rows.add(0);
-    folds.rescan(0, rows);
-    if (folds.make(0, body.page(0), 0, 1)) {
-      head.derive(folds.made, 0);
+      runs.clear();
     }
   }
 
@@ -193,15 +201,25 @@ final class GroupByOperator implements MemoryOwner {
     if (folds.needsRows(group)) {
       groups.copy(group, byGroup.key);
       if (!folds.tryReplaceLost(group)) {
-        rows.clear();
-        for (int row = byGroup.first(); row != Table.NONE; row = byGroup.next(row)) {
-          rows.add(row);
-        }
+        listRows(group);
         budget.enter(rule.rule(), rule.head(), rows.size);
         folds.rescan(group, rows);
       }
     }
     return folds.make(group, groups.page(group), groups.offset(group), counts[group]);
+  }
+
+  private void listRows(int group) {
+    rows.clear();
+    if (runs.size == groups.top + 1) {
+      for (int row = runs.items[group]; row < runs.items[group + 1]; row++) {
+        rows.add(row);
+      }
+    } else {
+      for (int row = byGroup.first(); row != Table.NONE; row = byGroup.next(row)) {
+        rows.add(row);
+      }
+    }
   }
 
   @Override
@@ -222,6 +240,7 @@ final class GroupByOperator implements MemoryOwner {
     rows.clear();
     rows.trim();
     touched.trim();
+ runs.trim();
     folds.trim(groups.top);
   }
 }

@@ -23,6 +23,9 @@ public final class NodeMemory {
   /** The gaps that the small tables of all shards may have together. */
   private static final long GAP_BYTES_MAX = MemoryBudget.PROCESS.quotaBytes() / 16;
 
+  /** Most derived rows are transient, so that this many leave as much capacity as one deletion. */
+  private static final int DERIVED_PER_DELETED = 8;
+
   private final BlobPool blobs;
   private final List<MemoryOwner> owners = new ArrayList<>();
 
@@ -184,10 +187,12 @@ public final class NodeMemory {
    * Releases excessive capacity after a step, if enough has changed to pay for looking at every
    * operator.
    *
-   * @param changes the number of rows that the step derived or deleted
+   * @param derived the number of rows that the step derived
+   * @param deleted the number of rows that it deleted from tables
    */
-  public void endStep(long changes) {
-    changesSinceTrim += changes;
+  public void endStep(long derived, long deleted) {
+    long changes = derived + deleted;
+    changesSinceTrim += changes >= Capacity.RETAINED ? changes : deleted + derived / DERIVED_PER_DELETED;
     if (compacting || changesSinceTrim >= Capacity.RETAINED) {
       compact();
     }

@@ -217,7 +217,8 @@ public final class NodeStores {
       return new AggregateInput(
           tables[store], found ? indexes[store] : new Index[0], blobs, worklist, store);
     }
-    return new CountedRelation(
+    Index.share(List.of(indexes[store]));
+ return new CountedRelation(
         tables[store], indexes[store], blobs, worklist, store, plan.lifetime(store));
   }
 

@@ -68,7 +68,7 @@ public final class Preloader {
   public void propagateBeforeStep(long recoveredRows) {
     worklist.budget.startStep(limits.forRecovery(recoveredRows));
     propagate();
-    memory.endStep(worklist.budget.derived() + worklist.budget.deleted());
+    memory.endStep(worklist.budget.derived(), worklist.budget.deleted());
   }
 
   /** Propagates the rows that were loaded or unloaded since the last call. */

@@ -121,6 +121,9 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
       if (!isBetter(row, at, before)) {
         return false;
       }
+      if (retention.mayOverwrite(before) && top.tryOverwrite(before, row, at)) {
+        return true;
+      }
       evict(before);
     }
     System.arraycopy(row, at, top.key(), 0, offered.length);
@@ -169,6 +172,11 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
     held.remove(row);
     retention.update(top.table, row, false);
     top.hold(row, -1);
+  }
+
+  /** Whether a better row has the place of its predecessor in an index. */
+  boolean keepsPlaceIn(Index index) {
+    return index.dependsOnlyOn(keyColumns);
   }
 
   /** Returns the current best rows. */

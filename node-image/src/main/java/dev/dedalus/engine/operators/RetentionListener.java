@@ -14,6 +14,9 @@ public interface RetentionListener {
   /** Like {@link #change}, for a row that keeps its number in a table while it is retained. */
   void change(Table table, int row, boolean retained);
 
+  /** Whether the listener will read a retained row only later, when it logs its insertion. */
+  boolean isUnlogged(int row);
+
   /** Whether the listener still has the numbers of rows that it will log later. */
   boolean hasUnloggedRows();
 }

@@ -29,6 +29,11 @@ public final class RetentionTracker {
     count += comes ? 1 : -1;
   }
 
+  /** Whether a retained row may change without a call of {@link #update}. */
+  boolean mayOverwrite(int row) {
+    return listener == null || listener.isUnlogged(row);
+  }
+
   boolean hasUnloggedRows() {
     return listener != null && listener.hasUnloggedRows();
   }

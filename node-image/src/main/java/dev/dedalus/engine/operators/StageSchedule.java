@@ -32,7 +32,7 @@ public final class StageSchedule {
   private final RulePlan plan;
   private final NodeStores stores;
   private final LeafCodec codec;
-  private final List<Runnable> stages = new ArrayList<>();
+  private final List<Stage> stages = new ArrayList<>();
   private final List<Integer> levelStarts = new ArrayList<>();
   private final Map<Integer, List<Integer>> readers = new HashMap<>();
   private final Map<Integer, List<DeltaListener>> marks = new HashMap<>();
@@ -64,12 +64,12 @@ public final class StageSchedule {
       startLevelsUpTo(plan.level(store));
       CogroupOperator cogroups = stores.cogroupsOf(store);
       if (cogroups == null) {
-        addTransient(store, joins, code);
+        addTransient(store, joins);
       } else if (begun.addAll(cogroups.plan().stores())) {
-        cogroups.plan().stores().forEach(each -> addTransient(each, joins, code));
+        cogroups.plan().stores().forEach(each -> addTransient(each, joins));
         int number = stores.cogroups().indexOf(cogroups);
         cogroups.run(() -> code.runCogroup(number), stages.size());
-        stages.add(cogroups);
+        add(cogroups);
       }
       for (RecursiveComponents.Cycle cycle : plan.cycles().all()) {
         if (cycle.stores().contains(store) && begun.addAll(cycle.stores())) {
@@ -85,14 +85,14 @@ public final class StageSchedule {
       given.registers().stream().filter(each -> each.top() == store).forEach(this::refill);
       if (stores.owner(store) instanceof CountedRelation rows) {
         stageOf[store] = stages.size();
-        stages.add(rows);
+        add(rows);
       }
       contain(store);
     }
     startLevelsUpTo(given.gates().levels().count());
     readers.forEach((store, by) -> {
       if (stores.owner(store) instanceof TransientRelation relation) {
-        relation.readBy(by.stream().mapToInt(Integer::intValue).toArray());
+        relation.readBy(by);
       }
     });
   }
@@ -141,7 +141,7 @@ public final class StageSchedule {
         }
       }
     }
-    stages.add(fixpoint);
+    add(fixpoint);
   }
 
   private void addTransientFixpoint(
@@ -161,7 +161,7 @@ public final class StageSchedule {
         fixpoint.follow(rule.store(), i);
       }
     }
-    stages.add(stage);
+    add(stage);
   }
 
   /** Adds the stage that runs the contained stages, which follow it, and extends it over them. */
@@ -169,37 +169,34 @@ public final class StageSchedule {
     if (plan.contained().isBudget(store)) {
       reads(store);
       contained = new ContainedStages(given, plan.contained(), stores, codec, worklist, stages);
-      stages.add(contained);
+      add(contained);
     }
     if (plan.contained().all().contains(store)) {
       Objects.requireNonNull(contained).extend();
     }
   }
 
-  private void addTransient(int store, JoinPlans joins, CompiledRuleSet code) {
+  /** Whether a stage runs under the budget of a request. */
+  public boolean isContained(int stage) {
+    return contained != null && contained.contains(stage);
+  }
+
+  private void addTransient(int store, JoinPlans joins) {
     for (int rule : transientsByHead.getOrDefault(store, List.of())) {
       JoinPlans.Start start = joins.transients().get(rule);
-      TransientRelation first = (TransientRelation) stores.headOf(start.store());
       reads(start.store());
-      stages.add(new RuleStage(code.entry(rule), stages.size(), first, guards(start)));
+      stages.add(new Stage.Rule(start));
     }
   }
 
-  private List<RuleStage.Guard> guards(JoinPlans.Start start) {
-    List<RuleStage.Guard> guards = new ArrayList<>();
-    IndexList joined = start.occurrence().joined();
-    for (int i = 0; i < joined.size(); i++) {
-      if (stores.owner(joined.at(i)) instanceof RuleStage.Guard guard) {
-        guards.add(guard);
-      }
-    }
-    return guards;
+  private void add(Runnable operator) {
+    stages.add(new Stage.Operator(operator));
   }
 
   private void refill(StepRules.Register declared) {
     RegisterRelation register = Objects.requireNonNull(stores.registerOf(declared.rows()));
     register.refillIn(stages.size());
-    stages.add(register::refill);
+    add(register::refill);
   }
 
   private void reads(int store) {
@@ -223,7 +220,7 @@ public final class StageSchedule {
     }
     if (plan.isTransient(rule.body())) {
       reads(rule.body());
-      stages.add(groupBy::foldTransient);
+      stages.add(Reductions.of(rule, given.catalog(), groupBy::foldTransient));
     } else if (stores.owner(rule.body()) instanceof StreamedAggregateInput streamed) {
       streamed.feed(groupBy, stages.size());
       addFold(rule, groupBy);
@@ -241,7 +238,7 @@ public final class StageSchedule {
 
   private void addFold(AggregateRule rule, GroupByOperator groupBy) {
     Runnable fold = groupBy::fold;
-    stages.add(fold);
+    add(fold);
     folds.computeIfAbsent(rule.head(), none -> new ArrayList<>()).add(fold);
   }
 
@@ -264,11 +261,11 @@ public final class StageSchedule {
     stores.memory().add(numbering);
     if (plan.isTransient(rule.body())) {
       reads(rule.body());
-      stages.add(numbering::numberTransient);
+      stages.add(Reductions.of(rule, given.catalog(), numbering::numberTransient));
     } else {
       int stage = stages.size();
       mark(rule.body(), (row, sign) -> worklist.schedule(stage));
-      stages.add(numbering::renumber);
+      add(numbering::renumber);
     }
   }
 
@@ -280,7 +277,7 @@ public final class StageSchedule {
     return stores.index(store, given.catalog().index(store, columns));
   }
 
-  public List<Runnable> stages() {
+  public List<Stage> stages() {
     return stages;
   }
 

@@ -1,5 +1,9 @@
 package dev.dedalus.engine.operators;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.Collection;
+import java.util.List;
 import dev.dedalus.engine.storage.BatchQueue;
 import dev.dedalus.engine.storage.IntList;
 import java.util.Arrays;
@@ -13,7 +17,13 @@ public final class StageWorklist {
   /** The limits of the current step. */
   public final StepBudget budget;
 
-  private final long[] due;
+  /** One bit for each stage, which is set while it is scheduled. Generated code changes it. */
+  public final long[] due;
+
+  /** The transient relations that have rows. */
+  public final FilledTables filled;
+
+  private CompiledStages[] code = {};
   private final int[] stages;
 
   private final BatchQueue ending = new BatchQueue();
@@ -27,31 +37,13 @@ public final class StageWorklist {
   private boolean first = true;
   private boolean preloading;
 
-  /** A set of stages, as the words of a bit set without the leading zero words. */
-  static final class Stages {
-    private final int firstWord;
-    private final long[] words;
-
-    private Stages(int firstWord, long[] words) {
-      this.firstWord = firstWord;
-      this.words = words;
-    }
-
-    /** Adds a stage that was removed. */
-    void add(int stage) {
-      words[stage / Long.SIZE - firstWord] |= 1L << stage;
-    }
-
-    void remove(int stage) {
-      words[stage / Long.SIZE - firstWord] &= ~(1L << stage);
-    }
-
-    static Stages of(int... stages) {
-      BitSet set = new BitSet();
-      Arrays.stream(stages).forEach(set::set);
-      long[] all = set.toLongArray();
-      int first = Math.max(0, set.nextSetBit(0)) / Long.SIZE;
-      return new Stages(first, Arrays.copyOfRange(all, first, all.length));
+  /** The bits of one word of a bit set. */
+  public record Bits(int word, long mask) {
+    /** Returns the words of a set of numbers that are not zero. */
+    static List<Bits> of(Collection<Integer> numbers) {
+      SortedMap<Integer, Long> words = new TreeMap<>();
+      numbers.forEach(number -> words.merge(number / Long.SIZE, 1L << number, (a, b) -> a | b));
+      return words.entrySet().stream().map(each -> new Bits(each.getKey(), each.getValue())).toList();
     }
   }
 
@@ -64,13 +56,15 @@ public final class StageWorklist {
   public StageWorklist(int[] stages, int count, StepBudget budget) {
     this.stages = stages;
     this.due = new long[count / Long.SIZE + 1];
-    this.budget = budget;
+    this.filled = new FilledTables(stages.length);
+ this.budget = budget;
   }
 
   /** Reports that all stages of a tick have run. */
   public void endTick() {
     first = false;
     budget.nextTick();
+ filled.endTick(budget.tick());
   }
 
   /** Whether the node's first tick has not ended yet. */
@@ -93,9 +87,9 @@ public final class StageWorklist {
   }
 
   /** Schedules several stages. */
-  void schedule(Stages some) {
-    for (int i = 0; i < some.words.length; i++) {
-      due[some.firstWord + i] |= some.words[i];
+  void schedule(Bits[] some) {
+    for (Bits bits : some) {
+      due[bits.word()] |= bits.mask();
     }
   }
 
@@ -119,37 +113,42 @@ public final class StageWorklist {
     forgetting.add(store);
   }
 
-  /** Takes the first scheduled stage at or after {@code from}, or returns -1. */
-  public int take(int from) {
-    int word = from / Long.SIZE;
-    long left = due[word] & (-1L << from);
-    while (left == 0) {
-      if (++word == due.length) {
-        return -1;
-      }
-      left = due[word];
-    }
-    due[word] &= ~Long.lowestOneBit(left);
-    return word * Long.SIZE + Long.numberOfTrailingZeros(left);
+  /** Sets the code of the stages, with one element for each word of {@link #due}. */
+  public void runWith(List<CompiledStages> generated) {
+    code = generated.toArray(CompiledStages[]::new);
   }
 
-  /** Like {@link #take(int)}, but leaves the stages from {@code end} on. */
-  public int take(int from, int end) {
-    int stage = take(from);
-    if (stage >= end) {
-      schedule(stage);
-      return -1;
+  /** Runs the scheduled stages from {@code from} up to, but excluding, {@code end}. */
+  public void run(int from, int end) {
+    for (int word = from / Long.SIZE; word * Long.SIZE < end; word++) {
+      if (due[word] != 0) {
+        code[word].run(mask(word, from, end));
+      }
     }
-    return stage;
+  }
+
+  /** Unschedules the stages that {@link #run} would run. */
+  void cancel(int from, int end) {
+    for (int word = from / Long.SIZE; word * Long.SIZE < end; word++) {
+      due[word] &= ~mask(word, from, end);
+    }
+  }
+
+  private static long mask(int word, int from, int end) {
+    long fromFirst = word == from / Long.SIZE ? -1L << from : -1L;
+    return word == end / Long.SIZE ? fromFirst & ~(-1L << end) : fromFirst;
   }
 
   /** Whether nothing is scheduled, so that another tick would change nothing. */
   public boolean isQuiet() {
+    if (!ending.isEmpty() || !filled.isEmpty()) {
+      return false;
+    }
     for (long word : due) {
       if (word != 0) {
         return false;
       }
     }
-    return ending.isEmpty();
+    return true;
   }
 }

@@ -101,7 +101,8 @@ public final class StepBudget implements WorkMeter.Gauge {
     return tick;
   }
 
-  void countDerivation() {
+  /** Counts a derived row, even if it is a duplicate. */
+  public void countDerivation() {
     derived++;
   }
 

@@ -1,5 +1,7 @@
 package dev.dedalus.engine.operators;
 
+import java.util.List;
+import java.util.Collection;
 import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.Table;
 
@@ -7,21 +9,20 @@ import dev.dedalus.engine.storage.Table;
  * A relation whose rows last for one tick, such as arrivals and what is derived from them. The end
  * of the tick clears it and then adds the rows that were derived for the next tick.
  */
-public final class TransientRelation extends RuleStage.Guard
-    implements HeadSinks.NextTickSink, MemoryOwner {
+public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOwner {
   /**
    * The number of rows from which duplicates are always dropped. Hashing fewer rows rarely pays
    * off, but duplicates multiply in a chain of joins.
    */
   static final int DUPLICATE_ROWS_MAX = 1 << 12;
 
-  final Table table;
+  public final Table table;
   private final Index[] indexes;
   private final StageWorklist worklist;
   private final int number;
   private final boolean distinct;
   private final Table later;
-  private StageWorklist.Stages readers = StageWorklist.Stages.of();
+  private StageWorklist.Bits[] readers = {};
   private boolean ends;
 
   /** Whether the rows of this tick are hashed. Most ticks have one row, which never is. */
@@ -52,30 +53,23 @@ public final class TransientRelation extends RuleStage.Guard
     this.worklist = worklist;
     this.number = number;
     this.later = new Table(table.width);
+ worklist.filled.register(number, table);
     resetIndexes();
   }
 
   /** Sets the stages to schedule when the relation gets its first row. */
-  void readBy(int[] stages) {
-    readers = StageWorklist.Stages.of(stages);
+  void readBy(Collection<Integer> stages) {
+    readers = StageWorklist.Bits.of(stages).toArray(StageWorklist.Bits[]::new);
   }
 
-  /** Stops scheduling one of the readers. */
-  void removeReader(int stage) {
-    readers.remove(stage);
+  /** Returns the stages to schedule when the relation gets its first row. */
+  public List<StageWorklist.Bits> readers() {
+    return List.of(readers);
   }
 
-  /** Schedules a removed reader again, starting with this tick. */
-  void addReader(int stage) {
-    readers.add(stage);
-    if (table.top > 0) {
-      worklist.schedule(stage);
-    }
-  }
-
-  @Override
-  int size() {
-    return table.top;
+  /** Returns the relation's bit in the {@link FilledTables}. */
+  public StageWorklist.Bits filledBit() {
+    return StageWorklist.Bits.of(List.of(number)).getFirst();
   }
 
   @Override
@@ -124,13 +118,15 @@ public final class TransientRelation extends RuleStage.Guard
   private void add(long[] cells, int from) {
     if (table.top == 0) {
       table.append(cells, from);
-      begin();
+      worklist.filled.add(number);
+ worklist.schedule(readers);
     } else {
       addAnother(cells, from);
     }
   }
 
   private void addAnother(long[] cells, int from) {
+ end();
     if (!hashed && (distinct || needsHashing(table))) {
       hashed = true;
       table.deduplicate();
@@ -141,15 +137,13 @@ public final class TransientRelation extends RuleStage.Guard
     }
   }
 
-  private void begin() {
-    end();
-    worklist.schedule(readers);
-    resumeRules();
-  }
+  
 
   private void checkLimits(Table rows, int before) {
     StepBudget budget = worklist.budget;
-    budget.checkGain(number, rows.top - (tickAfter == budget.tick() ? before : 0));
+    int known = tickAfter == budget.tick() ? before : 0;
+ boolean hadRow = worklist.filled.wasFilledBefore(number, budget.tick());
+ budget.checkGain(number, rows.top - Math.max(known, hadRow ? 1 : 0));
     budget.checkRoom(number, rows);
   }
 

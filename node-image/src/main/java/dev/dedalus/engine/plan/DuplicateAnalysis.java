@@ -57,7 +57,8 @@ public final class DuplicateAnalysis {
   private static boolean ignoresDuplicates(Fold fold) {
     return !(fold instanceof Fold.Over(AggregateKind kind, _, _))
         || kind == AggregateKind.MIN
-        || kind == AggregateKind.MAX;
+        || kind == AggregateKind.MAX
+ || kind == AggregateKind.COLLECT;
   }
 
   private void probe(Instruction instruction, boolean inRange) {

@@ -15,6 +15,10 @@ import java.util.List;
  * rows were replaced several times is suspended: it only records which rows exist, and the next
  * lookup rebuilds it. The index of a table that only grows can also be {@linkplain #defer
  * deferred}.
+ *
+ * <p>While an index on fewer columns has one row for each key, that one serves the lookups of this
+ * index, which is therefore suspended too. A log thus needs no index on (slot, term) beside that on
+ * its slot.
  */
 public final class Index {
   /** A larger index is never suspended, because rebuilding it would pause the node. */
@@ -50,6 +54,11 @@ public final class Index {
 
   private int capacity = Pages.FIRST_ENTRIES;
   private OrderedIndex[] orders = {};
+
+  /** The indexes of the same rows whose columns are some of these. */
+  private Index[] coarser = {};
+
+  private int size;
   private int removalsSinceLookup;
   private boolean suspended;
 
@@ -64,6 +73,28 @@ public final class Index {
     this.columns = columns;
     this.key = new long[columns.length];
     this.hasher = new AdaptiveHash(table, columns, firsts);
+  }
+
+  /** Lets the indexes of a table serve each other's lookups. They must all get the same rows. */
+  public static void share(List<Index> all) {
+    for (Index index : all) {
+      index.coarser = all.stream().filter(index::refines).toArray(Index[]::new);
+    }
+  }
+
+  private boolean refines(Index other) {
+    return other.columns.length > 0
+        && other.columns.length < columns.length
+        && other.readsOnly(columns);
+  }
+
+  private boolean readsOnly(int[] leaves) {
+    return Arrays.stream(columns).allMatch(own -> Arrays.stream(leaves).anyMatch(leaf -> leaf == own));
+  }
+
+  /** Whether a row stays in its place if only leaves other than these change. */
+  public boolean dependsOnlyOn(int[] leaves) {
+    return orders.length == 0 && readsOnly(leaves);
   }
 
   /** The first row with these columns, or {@link Table#NONE}. */
@@ -86,6 +117,26 @@ public final class Index {
     if (columns.length == 0) {
       return firstOfAll();
     }
+    for (Index other : coarser) {
+      if (!other.suspended && other.firsts.size() == size) {
+        return firstThrough(other);
+      }
+    }
+    return firstHashed();
+  }
+
+  private int firstThrough(Index unique) {
+    // The columns of both are ascending.
+    for (int own = 0, i = 0; i < unique.columns.length; own++) {
+      if (columns[own] == unique.columns[i]) {
+        unique.key[i++] = key[own];
+      }
+    }
+    int row = unique.firstHashed();
+    return row >= 0 && isKey(row) ? row : Table.NONE;
+  }
+
+  private int firstHashed() {
     noteLookup();
     int hash = hasher.ofKey(key, 0);
     int row = firsts.first(hash);
@@ -116,7 +167,7 @@ public final class Index {
    * since {@link #first}.
    */
   public int next(int row) {
-    return deferred ? Table.NONE : Math.max(after(row), Table.NONE);
+    return deferred || suspended ? Table.NONE : Math.max(after(row), Table.NONE);
   }
 
   private int after(int row) {
@@ -169,6 +220,7 @@ public final class Index {
       makeRoom(row);
     }
     clear = false;
+    size++;
     if (suspended) {
       setBefore(row, row);
     } else {
@@ -227,6 +279,7 @@ public final class Index {
 
   /** Removes a row from the index. */
   public void remove(int row) {
+    size--;
     if (!suspended) {
       unlink(row);
     }
@@ -326,6 +379,7 @@ public final class Index {
     deferred = false;
     if (!clear) {
       clear = true;
+      size = 0;
       firstOfAll = Table.NONE;
       firsts.clear(table.top);
       for (int row = Math.min(table.top, capacity) - 1; row >= 0; row--) {

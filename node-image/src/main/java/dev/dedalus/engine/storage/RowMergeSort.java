@@ -18,6 +18,9 @@ public final class RowMergeSort {
 
   /** Sorts a list. */
   public void sort(IntList rows) {
+    if (isSorted(rows)) {
+      return;
+    }
     if (merged.length < rows.size) {
       merged = Arrays.copyOf(merged, rows.items.length);
     }
@@ -30,6 +33,14 @@ public final class RowMergeSort {
       merged = rows.items;
       rows.items = sorted;
     }
+  }
+
+  private boolean isSorted(IntList rows) {
+    int sorted = 1;
+    while (sorted < rows.size && compare(rows.items[sorted - 1], rows.items[sorted]) <= 0) {
+      sorted++;
+    }
+    return sorted >= rows.size;
   }
 
   private void merge(int[] rows, int from, int middle, int end) {

@@ -54,6 +54,11 @@ public final class Table implements StoredRows {
     return (row & MASK) * width;
   }
 
+  /** Returns the page that begins with row 0. */
+  public long[] firstPage() {
+    return firstPage;
+  }
+
   /** Returns one leaf of a row. */
   public long cell(int row, int leaf) {
     return page(row)[offset(row) + leaf];
@@ -86,7 +91,8 @@ public final class Table implements StoredRows {
     return row;
   }
 
-  private boolean isSame(int row, long[] other, int from) {
+  /** Whether a row equals the one at an offset of another array. */
+  public boolean isSame(int row, long[] other, int from) {
     long[] cells = page(row);
     int at = offset(row);
     for (int i = 0; i < width; i++) {
@@ -148,6 +154,14 @@ public final class Table implements StoredRows {
     trimSchedule.recordRemoval();
   }
 
+  /** Gives a row other leaves, which no row has. It keeps its number. */
+  public void overwrite(int row, long[] other, int from) {
+    chains.remove(row);
+    // The last free number is used first.
+    free.add(row);
+    add(other, from);
+  }
+
   /** Removes all rows, in time proportional to their number. */
   public void clear() {
     if (hashed) {
@@ -156,6 +170,13 @@ public final class Table implements StoredRows {
       free.clear();
     }
     top = 0;
+  }
+
+  /** Like {@link #clear}, if a single row was appended. Otherwise it does nothing. */
+  public void clearOnlyRow() {
+    if (top == 1 && !hashed) {
+      top = 0;
+    }
   }
 
   /** The numbers of all rows that can be found. */
