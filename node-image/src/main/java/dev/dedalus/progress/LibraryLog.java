@@ -60,8 +60,21 @@ record LibraryLog(CheckedProgram program, Component component, String prefix, bo
     return isRaft && hasRow(shard, RaftSchema.SKIP_ENTRY.local(), index);
   }
 
-  Optional<Row> entry(ShardState shard, long index) {
-    return shard.rowsOf(prefix + RaftSchema.LOG.local(), at -> at == index).stream().findFirst();
+  /** Returns a text that identifies the command at an index, including its client. */
+  Optional<String> command(ShardState shard, long index) {
+    long last = lastOfEntry(shard, index);
+    return shard.rowsOf(prefix + RaftSchema.LOG.local(), at -> at == last).stream()
+        .findFirst()
+        .map(entry -> last == index ? entry.toString() : index + "/" + entry);
+  }
+
+  private long lastOfEntry(ShardState shard, long index) {
+    if (!isRaft || !has(RaftSchema.PACKED.local())) {
+      return index;
+    }
+    return shard.rowsOf(prefix + RaftSchema.PACKED.local(), first -> first <= index).stream()
+        .mapToLong(row -> ((Value.IntValue) row.get(1)).value())
+        .reduce(index, Math::max);
   }
 
   private boolean hasRow(ShardState shard, String relation, long first) {

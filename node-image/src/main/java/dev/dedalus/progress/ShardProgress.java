@@ -90,7 +90,7 @@ final class ShardProgress {
     }
     // The entry has its client, so an accepted ID never applies to a later command at this index.
     Optional<String> lossId =
-        rules.entry(state, index).map(entry -> Sha256.hex(shard.index() + "/" + entry, ID_BYTES));
+        rules.command(state, index).map(one -> Sha256.hex(shard.index() + "/" + one, ID_BYTES));
     lossId.filter(isAccepted).ifPresent(id -> skip(state, index, id));
     return Optional.of(blockedByCommand(index, lossId));
   }

@@ -74,9 +74,10 @@ class HotPathTest {
   }
 
   /** A join order that reaches the log by a term would scan it for every command. */
-  @Test
-  void rulesFindTheEntriesOfTheLogByTheirIndex() {
-    StepRules rules = rules(ProgramLibrary.text("store").orElseThrow(), "server");
+  @ParameterizedTest
+  @ValueSource(strings = {"store", "queue"})
+  void rulesFindTheEntriesOfTheLogByTheirIndex(String program) {
+    StepRules rules = rules(ProgramLibrary.text(program).orElseThrow(), "server");
     var _ = JoinPlans.of(rules, RulePlan.of(rules));
     List<IndexList> keys = rules.catalog().indexes(rules.store("raft::log").orElseThrow());
     assertEquals(List.of(), keys.stream().filter(key -> key.size() > 0 && key.at(0) != 0).toList());

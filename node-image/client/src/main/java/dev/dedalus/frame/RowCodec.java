@@ -111,8 +111,10 @@ public final class RowCodec {
   /** Passes over some columns of a row that has been checked; as {@link #pass}. */
   public void skip(WireInput in, int from, int end) {
     try {
-      pass(in, from, end);
-    } catch (MalformedFrameException wrong) {
+      for (int i = from; i < end; i++) {
+        columns[i].skip(in);
+      }
+    } catch (IndexOutOfBoundsException | MalformedFrameException wrong) {
       throw new IllegalStateException("a row was used before it was validated", wrong);
     }
   }

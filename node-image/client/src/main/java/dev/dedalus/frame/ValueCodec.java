@@ -37,6 +37,11 @@ public sealed interface ValueCodec {
   /** Passes over a value of this type, checked as {@link #read} checks it. */
   void pass(WireInput in) throws MalformedFrameException;
 
+  /** Passes over a value that {@link #pass} has validated. */
+  default void skip(WireInput in) throws MalformedFrameException {
+    pass(in);
+  }
+
   /**
    * Compares two encoded values that {@link #pass} has validated, in the order of {@link
    * Value#compareTo}. If they are equal, both inputs are positioned after them.
@@ -164,6 +169,11 @@ public sealed interface ValueCodec {
       if (!isAscii(in.array(), start, length)) {
         check(Unpooled.wrappedBuffer(in.array(), start, length), 0, length);
       }
+    }
+
+    @Override
+    public void skip(WireInput in) {
+      in.skip(in.readIntLe());
     }
 
     @Override

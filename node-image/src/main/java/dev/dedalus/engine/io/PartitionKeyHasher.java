@@ -1,5 +1,6 @@
 package dev.dedalus.engine.io;
 
+import java.util.List;
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.engine.storage.CanonicalEncoder;
 import dev.dedalus.engine.storage.LeafCodec;
@@ -10,27 +11,30 @@ import dev.dedalus.transport.RowBytes;
 
 /** Computes the hash slot of a row's partition key directly from its leaves. */
 final class PartitionKeyHasher {
-  private final CanonicalEncoder[] terms;
+  private final TermWriter[] terms;
   private final RowBytes bytes = new RowBytes(LeafCodec.BUFFER_BYTES_RETAINED);
+
+  /** Appends one element of the key of a row. */
+  private interface TermWriter {
+    void write(RowBytes out, long[] cells, int from);
+  }
 
   PartitionKeyHasher(RowLayout columns, Key key, LeafCodec codec) {
     this.terms =
-        key.terms().stream()
-            .map(term -> writer(term, columns, codec))
-            .toArray(CanonicalEncoder[]::new);
+        key.terms().stream().map(term -> writer(term, columns, codec)).toArray(TermWriter[]::new);
   }
 
-  private static CanonicalEncoder writer(Computation of, RowLayout columns, LeafCodec codec) {
+  private static TermWriter writer(Computation of, RowLayout columns, LeafCodec codec) {
     PartitionKeyTerm term = PartitionKeyTerm.of(of, columns, codec);
     CanonicalEncoder value = CanonicalEncoder.of(term.type, codec);
     if (of instanceof Computation.Input(int column)) {
       int first = columns.offsets().get(column);
-      return (out, cells, from) -> value.write(out, cells, from + first);
+      return (out, cells, from) -> value.writeElement(out, cells, from + first);
     }
-    byte[] none = CanonicalBytes.of(Key.NONE);
+    byte[] none = CanonicalBytes.ofKey(List.of(Key.NONE));
     return (out, cells, from) -> {
       if (term.compute(cells, from)) {
-        value.write(out, term.value, 0);
+        value.writeElement(out, term.value, 0);
       } else {
         out.writeBytes(none, 0, none.length);
       }
@@ -40,8 +44,8 @@ final class PartitionKeyHasher {
   /** The slot of a row. */
   int slot(long[] cells, int from) {
     bytes.clear();
-    for (CanonicalEncoder term : terms) {
-      term.writeElement(bytes, cells, from);
+    for (TermWriter term : terms) {
+      term.write(bytes, cells, from);
     }
     return CanonicalBytes.slot(bytes.array(), bytes.size());
   }

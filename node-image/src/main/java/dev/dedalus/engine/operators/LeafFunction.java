@@ -25,6 +25,11 @@ interface LeafFunction {
   /** Writes the leaves of the result, and returns whether there is one. */
   boolean apply(long[] arguments, long[] result);
 
+  /** Whether the time of a call grows with the length of its arguments. */
+  default boolean scansArguments() {
+    return true;
+  }
+
   /** Returns the implementation for one call site, if the function has one for these types. */
   static Optional<LeafFunction> of(ProgramFunction function, List<Type> types, LeafCodec codec) {
     BlobPool blobs = codec.blobs();
@@ -37,7 +42,10 @@ interface LeafFunction {
       case WrappingFunction wrapping ->
           Optional.of(number(arguments -> wrapping.of(arguments[0], arguments[1])));
       case Pack _ -> Optional.of(pack(CanonicalEncoder.of(types.getFirst(), codec), blobs));
-      case Unpack unpack -> Optional.of(unpack(CanonicalDecoder.of(unpack.type(), codec), blobs));
+      case Unpack unpack -> {
+        CanonicalDecoder decoder = CanonicalDecoder.of(unpack.type(), codec);
+        yield Optional.of(unpack.ofElement() ? new ElementReader(decoder, blobs) : unpack(decoder, blobs));
+      }
       case SetFunction(SetFunction.Kind kind) ->
           Optional.of(
               switch (kind) {

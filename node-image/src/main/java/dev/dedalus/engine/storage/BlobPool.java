@@ -1,8 +1,5 @@
 package dev.dedalus.engine.storage;
 
-import static dev.dedalus.engine.storage.Pages.ENTRIES;
-import static dev.dedalus.engine.storage.Pages.MASK;
-import static dev.dedalus.engine.storage.Pages.SHIFT;
 
 import dev.dedalus.frame.Bytes;
 import dev.dedalus.transport.RowBytes;
@@ -35,16 +32,13 @@ public final class BlobPool {
   static final int EMPTY = 0;
 
   private BlockAllocator allocator = new BlockAllocator();
-  private int capacity = 64;
-  private int[][] fields = {new int[FIELDS * capacity]};
-
-  private int[] firstFields = fields[0];
-  private final HashChains chains = new HashChains();
+  private final HashChains chains = new HashChains(FIELDS);
   private final IntList unreferenced = new IntList();
   private final TrimSchedule trimSchedule = new TrimSchedule();
   private final PinnedBlobs pins = new PinnedBlobs(this);
   private int top = 1;
   private int free;
+  private long sweeps;
 
   /** Returns the handle of some bytes, adding them if necessary. */
   public int intern(byte[] bytes, int from, int size) {
@@ -64,9 +58,9 @@ public final class BlobPool {
     int handle = newHandle();
     long block = allocator.allocate(size);
     Bytes.copy(bytes, from, allocator.page(block), BlockAllocator.offset(block), size);
+    chains.add(handle, hash);
     setAddress(handle, block);
     set(handle, LENGTH, size);
-    chains.add(handle, hash);
     if (chains.isFull()) {
       chains.rehash(chains.all(), chains::hash);
     }
@@ -81,12 +75,12 @@ public final class BlobPool {
 
   /** Adds a reference to a blob. */
   public void retain(int handle) {
-    fieldsOf(handle)[FIELDS * (handle & MASK) + REFERENCES]++;
+    var _ = chains.addToField(handle, REFERENCES, 1);
   }
 
   /** Removes a reference from a blob. */
   public void release(int handle) {
-    if (--fieldsOf(handle)[FIELDS * (handle & MASK) + REFERENCES] == 0) {
+    if (chains.addToField(handle, REFERENCES, -1) == 0) {
       unreferenced.add(handle);
     }
   }
@@ -97,6 +91,7 @@ public final class BlobPool {
 
   /** Frees the unreferenced blobs. Transient rows hold no references, so none may exist now. */
   public void sweep() {
+    sweeps++;
     for (int i = 0; i < unreferenced.size; i++) {
       int handle = unreferenced.items[i];
       if (get(handle, REFERENCES) == 0 && length(handle) > 0 && !pins.tryRetain(handle)) {
@@ -149,15 +144,8 @@ public final class BlobPool {
         free = handle;
       }
     }
-    resize(Pages.trimmedCapacity(capacity, top));
-    chains.trim(capacity);
+    chains.trim(Pages.trimmedCapacity(chains.capacity(), top));
     trimSchedule.recordTrim(size());
-  }
-
-  private void resize(int handles) {
-    fields = Pages.resize(fields, capacity, handles, FIELDS, int[]::new);
-    firstFields = fields[0];
-    capacity = handles;
   }
 
   /** Returns the heap space that the blobs occupy. */
@@ -174,7 +162,7 @@ public final class BlobPool {
   public long allocatedBytes() {
     return allocator.usedBytes()
         + allocator.freeBytes()
-        + (long) capacity * FIELDS * Integer.BYTES
+        
         + chains.allocatedBytes();
   }
 
@@ -194,11 +182,11 @@ public final class BlobPool {
   }
 
   private int get(int handle, int field) {
-    return fieldsOf(handle)[FIELDS * (handle & MASK) + field];
+    return chains.field(handle, field);
   }
 
   private void set(int handle, int field, int value) {
-    fieldsOf(handle)[FIELDS * (handle & MASK) + field] = value;
+    chains.setField(handle, field, value);
   }
 
   private long address(int handle) {
@@ -241,6 +229,11 @@ public final class BlobPool {
         && Bytes.same(page(handle), offset(handle), page(prefix), offset(prefix), size);
   }
 
+  /** Returns the number of sweeps so far. While it is the same, a handle keeps its meaning. */
+  public long sweeps() {
+    return sweeps;
+  }
+
   /** Returns the number of blobs. */
   public int size() {
     return chains.size();
@@ -277,9 +270,7 @@ public final class BlobPool {
       free = get(handle, PAGE);
       return handle;
     }
-    if (top == capacity) {
-      resize(Pages.capacityFor(top));
-    }
+    
     return top++;
   }
 
@@ -292,7 +283,4 @@ public final class BlobPool {
     free = handle;
   }
 
-  private int[] fieldsOf(int handle) {
-    return handle < ENTRIES ? firstFields : fields[handle >>> SHIFT];
-  }
 }

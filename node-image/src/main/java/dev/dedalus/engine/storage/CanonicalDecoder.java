@@ -1,91 +1,107 @@
 package dev.dedalus.engine.storage;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import dev.dedalus.frame.Bytes;
 import dev.dedalus.value.Type;
 import java.util.List;
 
 /** Reads the leaves of a value directly from the bytes that a {@link CanonicalEncoder} writes. */
-public interface CanonicalDecoder {
+public final class CanonicalDecoder {
+  private final ValueShape.Kind kind;
+  private final int width;
+  private final LeafCodec codec;
+  private final CanonicalDecoder[] elements;
+
+  /** Null unless the value is a set. */
+  private final @Nullable SetBuffers set;
+
+  private record SetBuffers(
+      RowComparator order, SetEncoding.Builder builder, long[] element, long[] previous) {
+    static SetBuffers of(Type element, LeafCodec codec) {
+      RowLayout layout = RowLayout.of(List.of(element));
+      return new SetBuffers(
+          RowComparator.of(layout, codec),
+          new SetEncoding.Builder(layout.leaves(), codec.blobs()),
+          new long[layout.width()],
+          new long[layout.width()]);
+    }
+  }
+
+  private CanonicalDecoder(Type type, LeafCodec codec) {
+    ValueShape shape = ValueShape.of(type);
+    this.kind = shape.kind();
+    this.width = shape.width();
+    this.codec = codec;
+    this.elements = shape.elements().stream().map(one -> of(one, codec)).toArray(CanonicalDecoder[]::new);
+    this.set = type instanceof Type.SetOf(Type element) ? SetBuffers.of(element, codec) : null;
+  }
+
+  /** Returns the decoder for a type. */
+  public static CanonicalDecoder of(Type type, LeafCodec codec) {
+    return new CanonicalDecoder(type, codec);
+  }
+
   /**
    * Writes the leaves of the value that some bytes encode, starting at an offset.
    *
    * @return false if the bytes are not the canonical encoding of a value of the type
    */
-  boolean read(byte[] in, int from, int end, long[] cells, int at);
-
-  /** Returns the decoder for a type. */
-  static CanonicalDecoder of(Type type, LeafCodec codec) {
-    return switch (type) {
-      case Type.Basic.INT ->
-          (in, from, end, cells, at) ->
-              end - from == Long.BYTES && put(cells, at, number(in, from) ^ Long.MIN_VALUE);
-      case Type.Basic.BOOL ->
-          (in, from, end, cells, at) ->
-              end - from == 1 && (in[from] & ~1) == 0 && put(cells, at, in[from]);
-      case Type.Basic.STRING ->
-          (in, from, end, cells, at) ->
-              Utf8.isValid(in, from, end - from)
-                  && put(cells, at, codec.blobs().intern(in, from, end - from));
-      case Type.Basic.BYTES ->
-          (in, from, end, cells, at) -> put(cells, at, codec.blobs().intern(in, from, end - from));
-      case Type.Basic.NODE ->
-          (in, from, end, cells, at) -> {
-            cells[at] = codec.nodes().readCanonical(in, from, end);
-            return cells[at] >= 0;
-          };
-      case Type.Basic.CLIENT ->
-          (in, from, end, cells, at) ->
-              end - from == 2 * Long.BYTES
-                  && put(cells, at, number(in, from))
-                  && put(cells, at + 1, number(in, from + Long.BYTES));
-      case Type.Tuple(List<Type> elements) -> ofTuple(elements, codec);
-      case Type.SetOf(Type element) -> ofSet(element, codec);
+  public boolean read(byte[] in, int from, int end, long[] cells, int at) {
+    int size = end - from;
+    return switch (kind) {
+      case INT -> size == Long.BYTES && put(cells, at, number(in, from) ^ Long.MIN_VALUE);
+      case BOOL -> size == 1 && (in[from] & ~1) == 0 && put(cells, at, in[from]);
+      case STRING, BYTES ->
+          (kind == ValueShape.Kind.BYTES || Utf8.isValid(in, from, size))
+              && put(cells, at, codec.blobs().intern(in, from, size));
+      case NODE -> put(cells, at, codec.nodes().readCanonical(in, from, end)) && cells[at] >= 0;
+      case CLIENT ->
+          size == 2 * Long.BYTES
+              && put(cells, at, number(in, from))
+              && put(cells, at + 1, number(in, from + Long.BYTES));
+      case TUPLE -> readTuple(in, from, end, cells, at);
+      case SET -> readSet(in, from, end, cells, at);
     };
   }
 
-  private static CanonicalDecoder ofTuple(List<Type> types, LeafCodec codec) {
-    CanonicalDecoder[] elements =
-        types.stream().map(type -> of(type, codec)).toArray(CanonicalDecoder[]::new);
-    int[] starts = RowLayout.of(types).offsets().stream().mapToInt(Integer::intValue).toArray();
-    return (in, from, end, cells, at) -> {
-      int next = from;
-      for (int i = 0; i < elements.length && next >= 0; i++) {
-        next = readElement(elements[i], in, next, end, cells, at + starts[i]);
-      }
-      return next == end;
-    };
+  private boolean readTuple(byte[] in, int from, int end, long[] cells, int first) {
+    int next = from;
+    int at = first;
+    for (int i = 0; i < elements.length && next >= 0; i++) {
+      next = elements[i].readElement(in, next, end, cells, at);
+      at += elements[i].width;
+    }
+    return next == end;
   }
 
-  private static CanonicalDecoder ofSet(Type type, LeafCodec codec) {
-    CanonicalDecoder decoder = of(type, codec);
-    RowLayout layout = RowLayout.of(List.of(type));
-    RowComparator order = RowComparator.of(layout, codec);
-    SetEncoding.Builder set = new SetEncoding.Builder(layout.leaves(), codec.blobs());
-    long[] element = new long[layout.width()];
-    long[] previous = new long[layout.width()];
-    return (in, from, end, cells, at) -> {
-      int next = from;
-      for (boolean first = true; next < end; first = false) {
-        next = readElement(decoder, in, next, end, element, 0);
-        if (next < 0 || (!first && order.compare(previous, 0, element, 0) >= 0)) {
-          set.clear();
-          return false;
-        }
-        set.add(element, 0);
-        System.arraycopy(element, 0, previous, 0, element.length);
+  private boolean readSet(byte[] in, int from, int end, long[] cells, int at) {
+    SetBuffers buffers = Objects.requireNonNull(set);
+    long[] element = buffers.element();
+    int next = from;
+    for (boolean first = true; next < end; first = false) {
+      next = elements[0].readElement(in, next, end, element, 0);
+      if (next < 0 || (!first && buffers.order().compare(buffers.previous(), 0, element, 0) >= 0)) {
+        buffers.builder().clear();
+        return false;
       }
-      return put(cells, at, set.handle());
-    };
+      buffers.builder().add(element, 0);
+      System.arraycopy(element, 0, buffers.previous(), 0, element.length);
+    }
+    return put(cells, at, buffers.builder().handle());
   }
 
   /** Reads a value with a length prefix, and returns its end, or -1 if it is malformed. */
-  private static int readElement(
-      CanonicalDecoder decoder, byte[] in, int from, int end, long[] cells, int at) {
+  private int readElement(byte[] in, int from, int end, long[] cells, int at) {
+    int next = elementEnd(in, from, end);
+    return next >= 0 && read(in, from + Integer.BYTES, next, cells, at) ? next : -1;
+  }
+
+  /** Returns the end of a value with a length prefix, or -1 if that is beyond {@code end}. */
+  public static int elementEnd(byte[] in, int from, int end) {
     int start = from + Integer.BYTES;
     int size = start > end ? -1 : (int) Bytes.BIG_INT.get(in, from);
-    return size >= 0 && size <= end - start && decoder.read(in, start, start + size, cells, at)
-        ? start + size
-        : -1;
+    return size >= 0 && size <= end - start ? start + size : -1;
   }
 
   private static long number(byte[] in, int from) {

@@ -23,6 +23,7 @@ final class HashChains {
   static final int DOUBLED_BUCKETS_MAX = 1 << 17;
 
   private static final int FIRST = 16;
+ private static final int LINK_INTS = 2;
 
   /** A table has up to four buckets for each entry, so both outgrow their first page together. */
   private static final int BUCKETS_PER_ENTRY = 4;
@@ -34,10 +35,12 @@ final class HashChains {
 
   private int[] firstHeads = heads[0];
 
-  /** For each entry, its hash followed by the next entry of its chain. */
-  private int[][] links = {new int[2 * FIRST]};
+  /** The integers of an entry: its hash, the next entry of its chain, and its owner's fields. */
+  private final int stride;
 
-  private int[] firstLinks = links[0];
+  private int[][] links;
+
+  private int[] firstLinks;
 
   private int capacity = FIRST;
   private int buckets = 2 * FIRST;
@@ -46,6 +49,40 @@ final class HashChains {
   private int mask = buckets - 1;
 
   private int size;
+
+  HashChains() {
+    this(0);
+  }
+
+  /** Creates a table whose entries have some fields of the owner in the same cache line. */
+  HashChains(int fields) {
+    this.stride = LINK_INTS + fields;
+    this.firstLinks = new int[stride * FIRST];
+    this.links = new int[][] {firstLinks};
+  }
+
+  /** Returns one of the owner's fields of an entry, which it keeps while it is not in the table. */
+  int field(int number, int field) {
+    return linksOf(number)[offset(number) + LINK_INTS + field];
+  }
+
+  void setField(int number, int field, int value) {
+    linksOf(number)[offset(number) + LINK_INTS + field] = value;
+  }
+
+  /** Adds to a field, and returns the sum. */
+  int addToField(int number, int field, int value) {
+    return linksOf(number)[offset(number) + LINK_INTS + field] += value;
+  }
+
+  private int offset(int number) {
+    return stride * (number & MASK);
+  }
+
+  /** Returns the bound on the entries that have space. */
+  int capacity() {
+    return capacity;
+  }
 
   /** Returns the first entry in the bucket of a hash, or {@link Table#NONE}. */
   int first(int hash) {
@@ -71,15 +108,15 @@ final class HashChains {
 
   /** Returns the next entry of the same chain, or {@link Table#NONE}. */
   int next(int number) {
-    return linksOf(number)[2 * (number & MASK) + 1];
+    return linksOf(number)[offset(number) + 1];
   }
 
   private void setNext(int number, int next) {
-    linksOf(number)[2 * (number & MASK) + 1] = next;
+    linksOf(number)[offset(number) + 1] = next;
   }
 
   int hash(int number) {
-    return linksOf(number)[2 * (number & MASK)];
+    return linksOf(number)[offset(number)];
   }
 
   /** Returns the number of entries. */
@@ -102,8 +139,8 @@ final class HashChains {
     }
     int bucket = bucket(hash);
     int[] ofEntry = linksOf(number);
-    ofEntry[2 * (number & MASK)] = hash;
-    ofEntry[2 * (number & MASK) + 1] = head(bucket);
+    ofEntry[offset(number)] = hash;
+    ofEntry[offset(number) + 1] = head(bucket);
     setHead(bucket, number);
     if (++size > buckets) {
       split();
@@ -111,7 +148,7 @@ final class HashChains {
   }
 
   private void resize(int entries) {
-    links = Pages.resize(links, capacity, entries, 2, int[]::new);
+    links = Pages.resize(links, capacity, entries, stride, int[]::new);
     firstLinks = links[0];
     capacity = entries;
   }
@@ -224,7 +261,7 @@ final class HashChains {
 
   /** Returns the heap space of the arrays, with their spare capacity. */
   long allocatedBytes() {
-    return Integer.BYTES * (2L * capacity + buckets);
+    return Integer.BYTES * ((long) stride * capacity + buckets);
   }
 
   /** Releases the capacity beyond that of the owner. */

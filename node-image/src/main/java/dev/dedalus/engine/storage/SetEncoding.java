@@ -13,14 +13,22 @@ public final class SetEncoding {
 
   private SetEncoding() {}
 
+  private static boolean[] handles(List<LeafColumn> leaves) {
+    boolean[] isHandle = new boolean[leaves.size()];
+    for (int i = 0; i < isHandle.length; i++) {
+      isHandle[i] = leaves.get(i).isHandle();
+    }
+    return isHandle;
+  }
+
   /** Builds sets from elements in ascending order. */
   public static final class Builder {
-    private final LeafColumn[] leaves;
+    private final boolean[] isHandle;
     private final BlobPool blobs;
     private final RowBytes bytes = new RowBytes(LeafCodec.BUFFER_BYTES_RETAINED);
 
     public Builder(List<LeafColumn> element, BlobPool blobs) {
-      this.leaves = element.toArray(LeafColumn[]::new);
+      this.isHandle = handles(element);
       this.blobs = blobs;
     }
 
@@ -31,9 +39,9 @@ public final class SetEncoding {
 
     /** Adds an element that is greater than all before it. */
     public void add(long[] cells, int from) {
-      for (int i = 0; i < leaves.length; i++) {
+      for (int i = 0; i < isHandle.length; i++) {
         long leaf = cells[from + i];
-        if (leaves[i].isHandle()) {
+        if (isHandle[i]) {
           bytes.writeLongLe(blobs.length((int) leaf));
           blobs.write((int) leaf, bytes);
         } else {
@@ -57,15 +65,15 @@ public final class SetEncoding {
     /** The leaves of the element. */
     public final long[] element;
 
-    private final List<LeafColumn> leaves;
+    private final boolean[] isHandle;
     private final BlobPool blobs;
     private byte[] bytes = NO_BYTES;
     private int at;
     private int end;
 
     public Cursor(Type type, BlobPool blobs) {
-      this.leaves = LeafColumn.of(type);
-      this.element = new long[leaves.size()];
+      this.isHandle = handles(LeafColumn.of(type));
+      this.element = new long[isHandle.length];
       this.blobs = blobs;
     }
 
@@ -81,7 +89,7 @@ public final class SetEncoding {
       int count = 0;
       for (open(set); at < end; count++) {
         for (int i = 0; i < element.length; i++) {
-          at += Long.BYTES + (leaves.get(i).isHandle() ? (int) numberAt(at) : 0);
+          at += Long.BYTES + (isHandle[i] ? (int) numberAt(at) : 0);
         }
       }
       bytes = NO_BYTES;
@@ -97,7 +105,7 @@ public final class SetEncoding {
         for (int i = 0; i < element.length; i++) {
           long number = numberAt(at);
           at += Long.BYTES;
-          if (leaves.get(i).isHandle()) {
+          if (isHandle[i]) {
             found = found && blobs.isEqual((int) cells[from + i], bytes, at, (int) number);
             at += (int) number;
           } else {
@@ -123,7 +131,7 @@ public final class SetEncoding {
       for (int i = 0; i < element.length; i++) {
         long number = numberAt(at);
         at += Long.BYTES;
-        if (leaves.get(i).isHandle()) {
+        if (isHandle[i]) {
           element[i] = blobs.intern(bytes, at, (int) number);
           at += (int) number;
         } else {

@@ -15,21 +15,18 @@ public record RangeViolation(String field, long value, IntRange range) {
    * @param given the validated fields in the wire encoding, whose position does not change
    */
   public static Optional<RangeViolation> find(RequestType type, WireInput given) {
-    if (type.request().ranges().isEmpty()) {
+    if (type.ranges().isEmpty()) {
       return Optional.empty();
     }
     WireInput in = new WireInput(given.array(), given.position(), given.position() + given.left());
-    List<Field> fields = type.form().fields();
-    for (int i = 0; i < fields.size(); i++) {
-      String name = fields.get(i).name();
-      IntRange range = type.request().ranges().get(name);
-      if (range == null) {
-        type.rows().fields().skip(in, i, i + 1);
-        continue;
-      }
+    int next = 0;
+    for (RequestType.RangedField field : type.ranges()) {
+      type.rows().fields().skip(in, next, field.position());
+      next = field.position() + 1;
       long value = in.readLongLe();
-      if (!range.contains(value)) {
-        return Optional.of(new RangeViolation(name, value, range));
+      if (!field.range().contains(value)) {
+        String name = type.form().fields().get(field.position()).name();
+        return Optional.of(new RangeViolation(name, value, field.range()));
       }
     }
     return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.semantics.IntRange;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
@@ -29,6 +30,7 @@ import java.util.Set;
  * @param part the name of the part that reads the request, or of the component if no part does
  * @param instances the number of logical nodes of the component
  * @param rows the builder of the encoded rows
+ * @param ranges the fields that have a declared range, in order
  * @param isConsumer whether the request is exempt from the quota, and cannot be a read that stores
  *     a large answer
  * @param causesBacklog whether the request can cause a message on a reliable channel
@@ -42,8 +44,23 @@ public record RequestType(
     int instances,
     RequestRows rows,
     AnswerSize answerSize,
+    List<RangedField> ranges,
     boolean isConsumer,
     boolean causesBacklog) {
+
+  /** A field with a declared range, by its position among the fields that clients send. */
+  public record RangedField(int position, IntRange range) {
+    static List<RangedField> of(RequestForm form, Request request) {
+      List<RangedField> ranged = new ArrayList<>();
+      for (int i = 0; i < form.fields().size(); i++) {
+        IntRange range = request.ranges().get(form.fields().get(i).name());
+        if (range != null) {
+          ranged.add(new RangedField(i, range));
+        }
+      }
+      return List.copyOf(ranged);
+    }
+  }
 
   /** Returns the request types of a placement, in catalogue order. */
   public static List<RequestType> of(Placement placement, Catalogue catalogue) {
@@ -75,6 +92,7 @@ public record RequestType(
               placement.program().component(request.component()).instances(),
               new RequestRows(relation, catalogue),
               answerSize,
+ RangedField.of(catalogue.requests().get(number), request),
               isConsumer,
               sending.contains(request.relation())));
     }

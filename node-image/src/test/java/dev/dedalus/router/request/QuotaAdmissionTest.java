@@ -143,6 +143,7 @@ class QuotaAdmissionTest {
             put.instances(),
             put.rows(),
             put.answerSize(),
+ put.ranges(),
             false,
             false),
         id,

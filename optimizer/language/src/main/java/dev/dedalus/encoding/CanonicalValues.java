@@ -32,6 +32,18 @@ public final class CanonicalValues {
     return Optional.ofNullable(new CanonicalValues(bytes, exists).read(type, 0, bytes.length));
   }
 
+  /** Like {@link #decode}, for one element of a set or a tuple, counted from 0. */
+  public static Optional<Value> decodeElement(
+      byte[] bytes, long number, Type type, Predicate<NodeValue> exists) {
+    CanonicalValues values = new CanonicalValues(bytes, exists);
+    int at = number < 0 ? -1 : 0;
+    for (long skipped = 0; skipped < number && at >= 0; skipped++) {
+      at = values.elementEnd(at, bytes.length);
+    }
+    int end = at < 0 ? -1 : values.elementEnd(at, bytes.length);
+    return Optional.ofNullable(end < 0 ? null : values.read(type, at + Integer.BYTES, end));
+  }
+
   /** Returns the values of these types whose {@link CanonicalBytes#ofKey} is some bytes, if any. */
   public static Optional<List<Value>> decodeKey(byte[] bytes, List<Type> types) {
     return Optional.ofNullable(

@@ -12,18 +12,28 @@ import java.util.function.Predicate;
  * {@code unpack(b: bytes) -> (v: T)}: the inverse of {@link Pack}. It has no value for bytes that
  * {@code pack} does not produce from a value of the type.
  *
+ * <p>{@code unpack_element(b: bytes, number: int) -> (v: T)} decodes only one element of a packed
+ * set or tuple, counted from 0. Only the library calls it.
+ *
  * @param type the declared type of the result
  * @param exists whether the program has a node
+ * @param ofElement whether this is {@code unpack_element}
  */
-public record Unpack(Type type, Predicate<NodeValue> exists) implements GenericFunction {
+public record Unpack(Type type, Predicate<NodeValue> exists, boolean ofElement) implements GenericFunction {
+  /** Creates {@code unpack}. */
+  public Unpack(Type type, Predicate<NodeValue> exists) {
+    this(type, exists, false);
+  }
+
   @Override
   public String name() {
-    return "unpack";
+    return ofElement ? "unpack_element" : "unpack";
   }
 
   @Override
   public List<Optional<Type>> arguments() {
-    return List.of(Optional.of(Type.Basic.BYTES));
+    Optional<Type> bytes = Optional.of(Type.Basic.BYTES);
+ return ofElement ? List.of(bytes, Optional.of(Type.Basic.INT)) : List.of(bytes);
   }
 
   @Override
@@ -38,12 +48,15 @@ public record Unpack(Type type, Predicate<NodeValue> exists) implements GenericF
 
   @Override
   public String takes() {
-    return "bytes";
+    return ofElement ? "bytes and an int" : "bytes";
   }
 
   @Override
   public Optional<List<Value>> apply(List<Value> arguments) {
     byte[] bytes = ((Value.BytesValue) arguments.getFirst()).array();
-    return CanonicalValues.decode(bytes, type, exists).map(List::of);
+    Optional<Value> value = ofElement
+        ? CanonicalValues.decodeElement(bytes, ((Value.IntValue) arguments.getLast()).value(), type, exists)
+        : CanonicalValues.decode(bytes, type, exists);
+    return value.map(List::of);
   }
 }

@@ -20,6 +20,8 @@ public enum RaftSchema {
   FLOOR(1, 4),
   /** {@code (index, term, volume, command)}: a log entry. */
   LOG(4, 4),
+  /** {@code (first, last, operation)}: the indexes of a log entry with several commands. */
+  PACKED(3, 7),
   /** {@code (index, term, volume)}: the last log entry. */
   TAIL(3, 4),
   /** {@code (index)}: the last applied entry. */

@@ -19,9 +19,9 @@ public final class DeclaredFunctions {
   public static FunctionRegistry of(CheckedProgram program, FunctionRegistry registry) {
     Map<String, ProgramFunction> typed = new TreeMap<>();
     for (Function function : program.functions().values()) {
-      if (registry.find(function.name()).orElse(null) instanceof Unpack) {
+      if (registry.find(function.name()).orElse(null) instanceof Unpack unpack) {
         Type type = function.results().getFirst();
-        typed.put(function.name(), new Unpack(type, node -> exists(program, node)));
+        typed.put(function.name(), new Unpack(type, node -> exists(program, node), unpack.ofElement()));
       }
     }
     return (typed.isEmpty() ? registry : registry.with(typed)).with(program.arithmetic());
