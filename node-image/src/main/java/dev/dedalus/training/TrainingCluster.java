@@ -37,7 +37,7 @@ record TrainingCluster(List<PortAnnouncement> processes) {
   private static final Duration POLL = Duration.ofMillis(50);
 
   /** Starts all processes and waits until they are ready. Takes over the standard output. */
-  static TrainingCluster start(Plan plan, Path directory) throws IOException {
+  static TrainingCluster start(Plan plan, Path directory, TrainingCertificate certificate) throws IOException {
     for (ListenAddress address : ListenAddress.values()) {
       address.set(InetAddress.getLoopbackAddress());
     }
@@ -59,7 +59,9 @@ record TrainingCluster(List<PortAnnouncement> processes) {
       String data = directory.resolve(node.name()).toString();
       start(NodeMain::main, common, "--node", node.name(), "--data", data, "--copy-port", "0");
     }
-    start(RouterMain::main, common, "--node", "router-0");
+    String chain = certificate.certificate().toString();
+    String key = certificate.key().toString();
+    start(RouterMain::main, common, "--node", "router-0", "--tls-cert", chain, "--tls-key", key);
     await(() -> announcements(out).size() > plan.placement().nodes().size());
     TrainingCluster cluster = new TrainingCluster(announcements(out));
     cluster.writeAddresses(addresses);

@@ -1,5 +1,6 @@
 package dev.dedalus.training;
 
+import java.security.GeneralSecurityException;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
@@ -18,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs {@code kv} under load in one JVM, so that an ahead-of-time cache of this JVM has the classes
+ * Runs the service {@code store} under load, with TLS, in one JVM, so that an ahead-of-time cache of this JVM has the classes
  * and method profiles of nodes and routers. All traffic stays on the loopback interface.
  *
  * <p>The argument is a directory for the nodes' files. After the last reply, the training prints
@@ -40,12 +41,13 @@ public final class TrainingMain {
     PrintStream out = System.out;
     try {
       Path directory = Files.createDirectories(Path.of(arguments[0]));
-      TrainingCluster cluster = TrainingCluster.start(plan(), directory);
-      new TrainingLoad(cluster).run(REQUESTS);
+      TrainingCertificate certificate = TrainingCertificate.issue(directory);
+      TrainingCluster cluster = TrainingCluster.start(plan(), directory, certificate);
+      new TrainingLoad(cluster, certificate).run(REQUESTS);
       out.println(DONE);
       // SIGTERM ends the JVM during this wait, and the JVM then writes the cache.
       var _ = new CountDownLatch(1).await(SIGNAL_WAIT.toSeconds(), TimeUnit.SECONDS);
-    } catch (IOException | InterruptedException | RuntimeException failure) {
+    } catch (IOException | InterruptedException | GeneralSecurityException | RuntimeException failure) {
       failure.printStackTrace(System.err);
     }
     // The shutdown hooks of the nodes would report success.
@@ -53,10 +55,10 @@ public final class TrainingMain {
   }
 
   private static Plan plan() {
-    String text = ProgramLibrary.text("kv").orElseThrow();
+    String text = ProgramLibrary.text("store").orElseThrow();
     CheckedProgram program =
         Checker.check(
-                Parser.parse("kv.ded", text).program().orElseThrow(), Map.of(), new LibraryFiles())
+                Parser.parse("store.ded", text).program().orElseThrow(), Map.of(), new LibraryFiles())
             .program()
             .orElseThrow();
     return Plan.unestimated(program, Workload.equalShares(program), Goals.NONE);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * How long a node's process takes until it is ready, and how much memory it has then: with the
- * image's arguments for a container of 512 MiB, with a cache of classes and without. Needs Linux.
+ * image's arguments for a container of 512 MiB, without a class cache, with one at a random address, and with one as the image maps it. Needs Linux.
  */
 class ReadyBenchmark {
   private static final int ROUNDS = 7;
@@ -29,7 +29,7 @@ class ReadyBenchmark {
   private final ClassCaches caches = ClassCaches.made();
   private final Path folder;
 
-  private record Start(double seconds, double residentMiB) {}
+  private record Start(double seconds, double residentMiB, double privateMiB) {}
 
   ReadyBenchmark(@TempDir Path folder) {
     this.folder = folder;
@@ -38,28 +38,32 @@ class ReadyBenchmark {
   @Test
   void theCacheOfClassesMakesAStartShorter() throws Exception {
     Start plain = median("-Xshare:auto");
-    Start cached = median("-XX:AOTCache=" + caches.createNodeCache());
-    for (Start start : List.of(plain, cached)) {
+    String cache = "-XX:AOTCache=" + caches.createNodeCache();
+    Start relocated = median(cache, "-XX:ArchiveRelocationMode=1");
+    Start cached = median(cache);
+    for (Start start : List.of(plain, relocated, cached)) {
       System.err.printf(
-          Locale.ROOT, "ready after %.2f s, %.0f MiB%n", start.seconds(), start.residentMiB());
+          Locale.ROOT, "ready after %.2f s, %.0f MiB resident, %.0f MiB private%n", start.seconds(), start.residentMiB(), start.privateMiB());
     }
     assertTrue(cached.seconds() < plain.seconds());
+    assertTrue(cached.privateMiB() < relocated.privateMiB());
   }
 
-  private Start median(String classes) throws IOException, InterruptedException {
+  private Start median(String... options) throws IOException, InterruptedException {
     List<Start> starts = new ArrayList<>();
     for (int round = 0; round < ROUNDS; round++) {
-      starts.add(start(command(classes)));
+      starts.add(start(command(options)));
     }
     starts.sort(Comparator.comparingDouble(Start::seconds));
     return starts.get(ROUNDS / 2);
   }
 
-  private List<String> command(String classes) throws IOException {
-    List<String> words = new ArrayList<>(List.of(CliProcess.java().getFirst(), classes));
+  private List<String> command(String... options) throws IOException {
+    List<String> words = new ArrayList<>(List.of(CliProcess.java().getFirst()));
     words.add("-XX:MaxRAM=512m");
     words.addAll(Files.readAllLines(CliProcess.ROOT.resolve("dist/images/node.args")));
     words.remove("-cp CLASSPATH");
+    words.addAll(List.of(options));
     words.addAll(List.of("-cp", caches.classPath(), NodeMain.class.getName()));
     words.addAll(List.of("--plan", ClassCaches.PLAN.toString(), "--node", "leader-0-0"));
     Path addresses = Files.writeString(folder.resolve("addresses.json"), "{}");
@@ -67,6 +71,16 @@ class ReadyBenchmark {
         List.of("--addresses", addresses.toString(), "--copy-port", "0", "--control-port", "0"));
     words.addAll(List.of("--data", Files.createTempDirectory(folder, "data").toString()));
     return words;
+  }
+
+  /** The memory that is not a file's clean pages, which all pods of a host share. */
+  private static double privateMiB(Process node) throws IOException {
+    String line =
+        Files.readAllLines(Path.of("/proc/" + node.pid() + "/smaps_rollup")).stream()
+            .filter(candidate -> candidate.startsWith("Anonymous:"))
+            .findFirst()
+            .orElseThrow();
+    return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
   }
 
   private static Start start(List<String> command) throws IOException, InterruptedException {
@@ -87,7 +101,7 @@ class ReadyBenchmark {
       double seconds = (System.nanoTime() - before) / 1e9;
       double resident =
           MetricsText.ask(health, METRICS_MILLIS_MAX).sum("process_resident_memory_bytes");
-      return new Start(seconds, resident / (1 << 20));
+      return new Start(seconds, resident / (1 << 20), privateMiB(node));
     } finally {
       node.destroyForcibly().waitFor();
     }
