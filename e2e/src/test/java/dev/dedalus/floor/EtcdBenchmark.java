@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Compares the durable stores of the library with etcd, directly after each other for each
  * workload. {@code -Dsamples=} selects the stores, and {@code -Dloads=} the {@linkplain
- * Workload#parse workloads}. The clients of etcd always use gRPC.
+ * Workload#parse workloads}. The clients of etcd always use gRPC, and HTTP requests come from wrk.
  */
 class EtcdBenchmark {
   private static final String LOADS = "0:300:16,90:300:16,0:1:16,0:300:1024,0:300:16:http";
@@ -38,12 +38,22 @@ class EtcdBenchmark {
       Duration warmUp = FIRST_WARM_UP;
       for (String text : List.of(System.getProperty("loads", LOADS).split(",", -1))) {
         Workload workload = Workload.parse(text);
-        try (StoreLoad load = new StoreLoad(store, sample.equals("store"), workload)) {
-          Figures own = load.run(warmUp, TIME);
-          print(workload, sample, own, Etcd.run(true, workload, ETCD_WARM_UP, TIME));
-        }
+        Figures own = measure(store, sample, workload, warmUp);
+        print(workload, sample, own, Etcd.run(true, workload, ETCD_WARM_UP, TIME));
         warmUp = WARM_UP;
       }
+    }
+  }
+
+  private static Figures measure(
+      LocalStore store, String sample, Workload workload, Duration warmUp) throws Exception {
+    RouterConnection.Schema schema =
+        sample.equals("store") ? RouterConnection.Schema.BUCKETS : RouterConnection.Schema.KEYS;
+    if (workload.overHttp()) {
+      return new HttpLoad(store, schema, workload).run(warmUp, TIME);
+    }
+    try (StoreLoad load = new StoreLoad(store, schema, workload)) {
+      return load.run(warmUp, TIME);
     }
   }
 

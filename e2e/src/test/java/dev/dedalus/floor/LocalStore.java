@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** A sample that {@code dedalus run} runs with WALs, as separate processes. */
-final class LocalStore implements AutoCloseable {
+final class LocalStore implements Servers {
   private final Processes processes = new Processes();
   private final Map<String, Long> processIds = new HashMap<>();
   private final Process command;
@@ -29,7 +29,11 @@ final class LocalStore implements AutoCloseable {
    * @param directory for the data; its name becomes the protocol's name
    */
   LocalStore(Path checkout, String sample, Path directory, String... options) throws IOException {
-    this(checkout, manifest(checkout, sample, directory), directory, options);
+    this(
+        checkout,
+        renamed(checkout.resolve("crds/samples/" + sample + ".yaml"), directory),
+        directory,
+        options);
   }
 
   /** Starts a program or a manifest. */
@@ -49,10 +53,12 @@ final class LocalStore implements AutoCloseable {
     }
   }
 
-  private static Path manifest(Path checkout, String sample, Path directory) throws IOException {
+  /** Copies a manifest to a directory, whose name becomes the protocol's name. */
+  static Path renamed(Path manifest, Path directory) throws IOException {
     String text =
-        Files.readString(checkout.resolve("crds/samples/" + sample + ".yaml"))
-            .replace("{name: " + sample + "}", "{name: " + directory.getFileName() + "}");
+        Files.readString(manifest)
+            .replaceFirst(
+                "metadata: \\{name: [\\w-]+", "metadata: {name: " + directory.getFileName());
     return Files.writeString(Files.createDirectories(directory).resolve("store.yaml"), text);
   }
 
@@ -81,7 +87,8 @@ final class LocalStore implements AutoCloseable {
   }
 
   /** Starts to measure the nodes and routers, without the command. */
-  Processes measure() {
+  @Override
+  public Processes measure() {
     processes.measure(command.children().toList());
     return processes;
   }

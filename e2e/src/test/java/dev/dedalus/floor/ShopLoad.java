@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,12 +30,20 @@ record ShopLoad(String name, boolean writes, int keys, int clients, double ratio
   /** Runs wrk against a router, and returns the requests per second. Every request must succeed. */
   double overHttp(URI router, int seconds) throws IOException, InterruptedException {
     String request = writes ? "sell" : "look";
+    String arguments = router.resolve("/v1/requests/" + request) + " -- " + request + " " + keys;
+    return numberAfter(
+        "Requests/sec:", wrk(FILES, clients, Duration.ofSeconds(seconds), arguments));
+  }
+
+  /** Runs wrk with the {@code load.lua} of a directory, and returns its report. */
+  static String wrk(Path directory, int clients, Duration time, String arguments)
+      throws IOException, InterruptedException {
     String command =
-        "wrk -t1 -c%d -d%d --timeout 15 -s load.lua %s -- %s %d"
-            .formatted(clients, seconds, router.resolve("/v1/requests/" + request), request, keys);
-    String report = SideBySide.output(Processes.launch(List.of(command.split(" ", -1)), FILES));
+        "wrk -t1 -c%d -d%d --timeout 15 -s load.lua %s"
+            .formatted(clients, time.toSeconds(), arguments);
+    String report = SideBySide.output(Processes.launch(List.of(command.split(" ", -1)), directory));
     assertFalse(report.contains("Non-2xx") || report.contains("Socket errors"), report);
-    return numberAfter("Requests/sec:", report);
+    return report;
   }
 
   static double numberAfter(String label, String report) {

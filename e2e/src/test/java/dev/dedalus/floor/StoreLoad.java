@@ -1,42 +1,28 @@
 package dev.dedalus.floor;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import dev.dedalus.client.ClientOptions;
-import dev.dedalus.client.DedalusClient;
-import dev.dedalus.load.Load;
-import dev.dedalus.value.Value;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Recorder;
 
-/** The closed loop of {@code etcdload} for a library store: 10,000 keys, and distinct values. */
+/** The closed loop of {@code etcdload}, for our stores and for those on Raft libraries. */
 final class StoreLoad implements AutoCloseable {
-  private static final int KEYS = 10_000;
-  private static final Set<String> READ_REPLIES = Set.of("found", "absent");
   private static final AtomicLong NUMBERS = new AtomicLong();
+  private static final AtomicInteger CLIENTS = new AtomicInteger();
 
-  private final LocalStore store;
-  private final boolean hasBuckets;
+  private final Servers servers;
   private final Workload workload;
-  private final List<DedalusClient> clients = new ArrayList<>();
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final int firstClient;
+  private final List<StoreConnection> connections = new ArrayList<>();
   private final Recorder micros = new Recorder(3);
+  private volatile boolean isStopping;
 
   /** The share of reads, the number of requests in flight, and the size of a value. */
   record Workload(int readPercent, int outstanding, int valueBytes, boolean overHttp) {
@@ -51,82 +37,61 @@ final class StoreLoad implements AutoCloseable {
     }
   }
 
-  /** Connects to a store, whose requests are those of {@code store} if it has buckets. */
-  StoreLoad(LocalStore store, boolean hasBuckets, Workload workload) {
-    this.store = store;
-    this.hasBuckets = hasBuckets;
+  StoreLoad(Servers servers, Callable<StoreConnection> connector, Workload workload)
+      throws Exception {
+    this.servers = servers;
     this.workload = workload;
-    InetSocketAddress router =
-        new InetSocketAddress(store.router().getHost(), store.router().getPort());
-    for (int i = 0; i < LibraryBench.CONNECTIONS; i++) {
-      clients.add(DedalusClient.connect(router, ClientOptions.newSession()));
+    firstClient = CLIENTS.getAndAdd(workload.outstanding());
+    for (int i = 0; i < Math.min(LibraryBench.CONNECTIONS, workload.outstanding()); i++) {
+      connections.add(connector.call());
     }
+  }
+
+  /** Connects to the router of a store, over the binary protocol. */
+  StoreLoad(LocalStore store, RouterConnection.Schema schema, Workload workload) throws Exception {
+    this(store, () -> new RouterConnection(store.router(), schema), workload);
   }
 
   /** Applies the load, and fails if a request does. */
-  Figures run(Duration warmUp, Duration measured) throws IOException, InterruptedException {
-    try (Load _ = new Load(workload.outstanding(), 1, this::ask)) {
-      store.runFor(warmUp);
-      Processes processes = store.measure();
-      micros.reset();
-      store.runFor(measured);
-      return processes.figures(micros.getIntervalHistogram(), measured.toMillis() / 1e3);
-    }
+  Figures run(Duration warmUp, Duration measured) throws Exception {
+    isStopping = false;
+    CompletableFuture<?>[] clients = new CompletableFuture<?>[workload.outstanding()];
+    Arrays.setAll(clients, client -> loop(client, new CompletableFuture<>()));
+    Thread.sleep(warmUp);
+    Processes processes = servers.measure();
+    micros.reset();
+    Thread.sleep(measured);
+    Figures figures = processes.figures(micros.getIntervalHistogram(), measured.toMillis() / 1e3);
+    isStopping = true;
+    var _ = CompletableFuture.allOf(clients).get(1, TimeUnit.MINUTES);
+    return figures;
   }
 
-  private void ask(int client, SplittableRandom random) throws Exception {
+  /** Sends a client's next request, and continues on the thread that receives the reply. */
+  private CompletableFuture<?> loop(int client, CompletableFuture<?> end) {
+    StoreConnection connection = connections.get(client % connections.size());
     long number = NUMBERS.incrementAndGet();
-    boolean reads = random.nextInt(100) < workload.readPercent();
-    Map<String, Value> fields = fields(number, reads);
-    String request = reads ? "get" : "put";
     long start = System.nanoTime();
-    if (workload.overHttp()) {
-      post(request, fields);
-    } else {
-      Value[] values = fields.values().toArray(Value[]::new);
-      String reply = clients.get(client % clients.size()).send(request, values).join().relation();
-      assertTrue(reads ? READ_REPLIES.contains(reply) : reply.equals("stored"), reply);
-    }
-    micros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start));
-  }
-
-  private Map<String, Value> fields(long number, boolean reads) {
-    Map<String, Value> fields = new LinkedHashMap<>();
-    if (hasBuckets) {
-      fields.put("bucket", Value.of("b"));
-    }
-    fields.put("key", Value.of("key-" + padded(number % KEYS, 12)));
-    if (!reads) {
-      fields.put("value", Value.of(padded(number, workload.valueBytes())));
-      if (hasBuckets) {
-        fields.put("ttl", Value.of(0));
-      }
-    }
-    return fields;
-  }
-
-  private static String padded(long number, int length) {
-    String digits = Long.toString(number);
-    return "0".repeat(length - digits.length()) + digits;
-  }
-
-  /** These strings and integers print as they would in JSON. */
-  private void post(String request, Map<String, Value> fields) throws Exception {
-    List<String> members = new ArrayList<>();
-    fields.forEach((name, value) -> members.add("\"" + name + "\":" + value));
-    URI uri = store.router().resolve("/v1/requests/" + request);
-    HttpRequest post =
-        HttpRequest.newBuilder(uri)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString("{" + String.join(",", members) + "}"))
-            .build();
-    HttpResponse<String> response = http.send(post, HttpResponse.BodyHandlers.ofString());
-    assertEquals(200, response.statusCode(), response::body);
+    CompletableFuture<?> reply =
+        ThreadLocalRandom.current().nextInt(100) < workload.readPercent()
+            ? connection.get(firstClient + client, number)
+            : connection.put(firstClient + client, number, workload.valueBytes());
+    var _ =
+        reply.whenComplete((_, failure) -> {
+          micros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start));
+          if (failure != null) {
+            end.completeExceptionally(failure);
+          } else if (isStopping) {
+            end.complete(null);
+          } else {
+            var _ = loop(client, end);
+          }
+        });
+    return end;
   }
 
   @Override
   public void close() {
-    clients.forEach(DedalusClient::close);
-    http.close();
+    connections.forEach(StoreConnection::close);
   }
 }

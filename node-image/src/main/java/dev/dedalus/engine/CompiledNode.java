@@ -1,9 +1,9 @@
 package dev.dedalus.engine;
 
-import dev.dedalus.engine.codegen.StageGenerator;
 import dev.dedalus.engine.codegen.EngineState;
 import dev.dedalus.engine.codegen.RuleGenerator;
 import dev.dedalus.engine.codegen.SharedRuleClasses;
+import dev.dedalus.engine.codegen.StageGenerator;
 import dev.dedalus.engine.io.DurableState;
 import dev.dedalus.engine.io.Inbox;
 import dev.dedalus.engine.io.LoggedRelation;
@@ -147,11 +147,11 @@ public final class CompiledNode {
             cogroupRowsMax);
     this.storedRows = new StoredRowCount(given, stores);
     EngineState engine = new EngineState(stores, codec, worklist, shared);
- this.code = RuleGenerator.compile(plan.order(), joins, engine);
+    this.code = RuleGenerator.compile(plan.order(), joins, engine);
     StageSchedule schedule =
         new StageSchedule(given, plan, joins, stores, code, codec, worklist, stageOf);
     worklist.runWith(StageGenerator.compile(schedule, catalog, engine));
- this.batchBuilder = new StepBatchBuilder(given.gates().handedOver());
+    this.batchBuilder = new StepBatchBuilder(given.gates().handedOver());
     this.wiring =
         new DeltaWiring(
             given,

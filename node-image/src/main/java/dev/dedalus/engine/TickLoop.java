@@ -1,7 +1,6 @@
 package dev.dedalus.engine;
 
 import dev.dedalus.engine.operators.CogroupOperator;
-import dev.dedalus.engine.operators.CountedRelation;
 import dev.dedalus.engine.operators.FixpointOperator;
 import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.NodeStores;
@@ -29,7 +28,6 @@ final class TickLoop {
    */
   static final int BOOKKEEPING_TICKS = 4;
 
-  
   private final StageWorklist worklist;
   private final NodeStores stores;
   private final @Nullable RegisterRelation[] registers;
@@ -38,7 +36,7 @@ final class TickLoop {
   private final CogroupOperator[] allCogroups;
   private final @Nullable HeadSink full;
   private final List<Integer> levelStarts;
- private final int stageCount;
+  private final int stageCount;
   private long ticks;
   private int level;
 

@@ -1,19 +1,20 @@
 package dev.dedalus.training;
 
-import javax.net.SocketFactory;
-import java.util.Optional;
-import dev.dedalus.tls.TlsContexts;
-import java.time.InstantSource;
 import dev.dedalus.tls.FileContent;
+import dev.dedalus.tls.TlsContexts;
 import dev.dedalus.tls.TrustBundle;
-import java.util.Base64;
-import java.nio.file.Files;
-import java.security.KeyStore;
-import java.util.ArrayList;
-import java.util.List;
-import java.security.GeneralSecurityException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import javax.net.SocketFactory;
+
 /**
  * A self-signed certificate for the training's router, in PEM files. The JDK has no API that issues
  * certificates, so its {@code keytool} does.

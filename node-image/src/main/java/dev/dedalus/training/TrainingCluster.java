@@ -37,7 +37,8 @@ record TrainingCluster(List<PortAnnouncement> processes) {
   private static final Duration POLL = Duration.ofMillis(50);
 
   /** Starts all processes and waits until they are ready. Takes over the standard output. */
-  static TrainingCluster start(Plan plan, Path directory, TrainingCertificate certificate) throws IOException {
+  static TrainingCluster start(Plan plan, Path directory, TrainingCertificate certificate)
+      throws IOException {
     for (ListenAddress address : ListenAddress.values()) {
       address.set(InetAddress.getLoopbackAddress());
     }

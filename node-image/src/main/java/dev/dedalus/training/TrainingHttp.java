@@ -1,15 +1,16 @@
 package dev.dedalus.training;
 
-import javax.net.SocketFactory;
-import java.io.EOFException;
-import java.nio.charset.StandardCharsets;
-import java.io.InputStreamReader;
-import java.io.IOException;
-import java.time.Duration;
-import java.net.InetSocketAddress;
 import java.io.BufferedReader;
-import java.net.Socket;
 import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import javax.net.SocketFactory;
+
 /** One persistent HTTP/1.1 connection. The runtime of the node image has no HTTP client. */
 final class TrainingHttp implements Closeable {
   private static final String LENGTH = "content-length:";

@@ -1,22 +1,19 @@
 package dev.dedalus.training;
 
-import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.client.ClientOptions;
+import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.Reply;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.value.Value;
-import javax.net.SocketFactory;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import javax.net.SocketFactory;
 
 /** Sends puts and gets to {@code store} over both client protocols, and scrapes the metrics. */
 final class TrainingLoad {

@@ -1,6 +1,5 @@
 package dev.dedalus.training;
 
-import java.security.GeneralSecurityException;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
@@ -13,14 +12,16 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the service {@code store} under load, with TLS, in one JVM, so that an ahead-of-time cache of this JVM has the classes
- * and method profiles of nodes and routers. All traffic stays on the loopback interface.
+ * Runs the service {@code store} under load, with TLS, in one JVM, so that an ahead-of-time cache
+ * of this JVM has the classes and method profiles of nodes and routers. All traffic stays on the
+ * loopback interface.
  *
  * <p>The argument is a directory for the nodes' files. After the last reply, the training prints
  * {@link #DONE} and waits for SIGTERM.
@@ -47,7 +48,10 @@ public final class TrainingMain {
       out.println(DONE);
       // SIGTERM ends the JVM during this wait, and the JVM then writes the cache.
       var _ = new CountDownLatch(1).await(SIGNAL_WAIT.toSeconds(), TimeUnit.SECONDS);
-    } catch (IOException | InterruptedException | GeneralSecurityException | RuntimeException failure) {
+    } catch (IOException
+        | InterruptedException
+        | GeneralSecurityException
+        | RuntimeException failure) {
       failure.printStackTrace(System.err);
     }
     // The shutdown hooks of the nodes would report success.
@@ -58,7 +62,9 @@ public final class TrainingMain {
     String text = ProgramLibrary.text("store").orElseThrow();
     CheckedProgram program =
         Checker.check(
-                Parser.parse("store.ded", text).program().orElseThrow(), Map.of(), new LibraryFiles())
+                Parser.parse("store.ded", text).program().orElseThrow(),
+                Map.of(),
+                new LibraryFiles())
             .program()
             .orElseThrow();
     return Plan.unestimated(program, Workload.equalShares(program), Goals.NONE);

@@ -134,7 +134,9 @@ public final class ChangeBuffer {
     add(relation, comes, row.array(), row.position(), row.left());
   }
 
-  /** Appends the change of the row in a range of an array, with fewer checks than {@link #begin}. */
+  /**
+   * Appends the change of the row in a range of an array, with fewer checks than {@link #begin}.
+   */
   public void add(int relation, boolean comes, byte[] row, int from, int length) {
     int at = block.writerIndex();
     byte[] bytes = block.ensureWritable(ChangeCursor.HEAD + length).array();

@@ -164,6 +164,35 @@ class CompiledConstructsTest {
   }
 
   @Test
+  void unpacksTheSameElementsInAnyOrderAndFromAnyBytes() {
+    CheckedProgram program =
+        program(
+                """
+                  program elements;
+                  function self::a::pack(v: set<(int, string)>) -> (b: bytes) pure;
+                  function self::a::unpack_element(b: bytes, number: int) -> (v: (int, string)) pure;
+                  function self::b::unpack_element(b: bytes, number: int) -> (v: int) pure;
+                  request add(x: int, name: string, data: bytes);
+                  reply element(number: int, x: int, name: string);
+                  component a {
+                    table held(x: int, name: string);
+                    held(x % 7, n)        :+ add(_, x, n, _).
+                    all(collect((x, n)))  :- held(x, n).
+                    packed(self::a::pack(s)) :- add(_, _, _, _), all(s).
+                    packed(d)             :- add(_, _, _, d).
+                    wanted(c, i - 1)      :- add(c, _, _, _), i in 0..9.
+                    wanted(c, 20 - 2 * i) :- add(c, _, _, _), i in 0..9.
+                    element@c(i, x, n)    :~ wanted(c, i), packed(b), (x, n) = self::a::unpack_element(b, i).
+                    element@c(i, x, "")   :~ wanted(c, i), packed(b), x = self::b::unpack_element(b, i).
+                  }
+                """)
+            .orElseThrow();
+    for (long seed = 0; seed < 5; seed++) {
+      assertTrue(CompiledLibraryTest.run(Placement.asWritten(program), seed) > 0);
+    }
+  }
+
+  @Test
   void sendsTheSameWithoutRequests() {
     CheckedProgram program =
         program(

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 final class LargePrograms {
   private static final int MOST = (1 << 20) - 200;
-  private static final int RULES = 2_600;
+  private static final int RULES = 2_700;
   private static final String LONG = "abcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxy";
 
   private LargePrograms() {}

@@ -1,35 +1,34 @@
 package dev.dedalus.library;
 
-import static org.junit.jupiter.api.Assertions.fail;
-import dev.dedalus.history.WrongAnswerException;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import dev.dedalus.faults.FaultyCluster;
-import dev.dedalus.value.Fact;
-import dev.dedalus.semantics.Component;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import dev.dedalus.faults.RetryingClient;
-import dev.dedalus.value.Row;
-import java.util.ArrayList;
-import java.util.concurrent.CancellationException;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
-import java.util.Set;
-import dev.dedalus.history.Seeds;
-import dev.dedalus.simulation.network.StepFunctionCache;
-import java.util.List;
-import java.util.Map;
-import dev.dedalus.history.TestSeeds;
 import static dev.dedalus.library.RaftCluster.server;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.dedalus.faults.FaultyCluster;
+import dev.dedalus.faults.RetryingClient;
+import dev.dedalus.history.Seeds;
+import dev.dedalus.history.TestSeeds;
+import dev.dedalus.history.WrongAnswerException;
+import dev.dedalus.simulation.network.StepFunctionCache;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A service's leader packs the commands of a step into one log entry. {@code -Dpacks.seeds=500}
@@ -50,18 +49,21 @@ class PackedEntriesTest {
           "const chunk_rows = 4096;", "const chunk_rows = 8;");
 
   private static RaftCluster start(String text, int f) {
-    return new RaftCluster(RaftVariant.placement(text, Map.of("f", f), RaftVariant.LASTING_REPLIES), 1);
+    return new RaftCluster(
+        RaftVariant.placement(text, Map.of("f", f), RaftVariant.LASTING_REPLIES), 1);
   }
 
   /** Lets the leader take all waiting requests in one step, and stops before the next step. */
   private static void append(RaftCluster group, int leader) {
     long tail = group.number(server(leader), "raft::tail");
     try {
-      group.network().runInTurns(() -> {
-        if (group.number(server(leader), "raft::tail") > tail) {
-          throw new CancellationException();
-        }
-      });
+      group
+          .network()
+          .runInTurns(() -> {
+            if (group.number(server(leader), "raft::tail") > tail) {
+              throw new CancellationException();
+            }
+          });
     } catch (CancellationException appended) {
       // The remaining messages stay in flight.
     }
@@ -87,13 +89,16 @@ class PackedEntriesTest {
     RaftCluster group = start(TALLY, 1);
     int leader = group.leader();
     long tail = group.number(server(leader), "raft::tail");
-    List<RetryingClient> clients = Stream.generate(() -> group.submitOnce(leader, "take", "a")).limit(257).toList();
+    List<RetryingClient> clients =
+        Stream.generate(() -> group.submitOnce(leader, "take", "a")).limit(257).toList();
     append(group, leader);
 
     assertEquals(List.of(128L, 128L, 1L), entrySizes(group, leader, tail));
     group.deliver();
     assertEquals(
-        IntStream.rangeClosed(1, 257).mapToObj(number -> List.of("taken(1, " + number + ")")).toList(),
+        IntStream.rangeClosed(1, 257)
+            .mapToObj(number -> List.of("taken(1, " + number + ")"))
+            .toList(),
         clients.stream().map(RetryingClient::replies).toList());
     assertEquals("taken(1, 77)", clients.get(76).call(1, "take", "a"));
     group.assertAgreement();
@@ -143,7 +148,8 @@ class PackedEntriesTest {
   void anEntryReplacesAShorterOneWithTheSameFirstIndex() {
     RaftCluster group = start(TALLY, 1);
     NodeValue first = server(group.leader());
-    List<NodeValue> others = group.nodes("server").stream().filter(one -> !one.equals(first)).toList();
+    List<NodeValue> others =
+        group.nodes("server").stream().filter(one -> !one.equals(first)).toList();
     group.rounds(2);
     long tail = group.number(first, "raft::tail");
     group.isolate(first, true);
@@ -153,9 +159,13 @@ class PackedEntriesTest {
     // The second leader gets its vote, but its first entry reaches no other server.
     List<NodeValue> second = new ArrayList<>();
     group.onSend((_, sent) -> {
-      if (second.isEmpty() && sent.relation().equals("raft::vote") && !sent.row().get(1).equals(sent.location())) {
+      if (second.isEmpty()
+          && sent.relation().equals("raft::vote")
+          && !sent.row().get(1).equals(sent.location())) {
         second.add((NodeValue) sent.location());
-        others.stream().filter(one -> !second.contains(one)).forEach(one -> group.network().lose(second.getFirst(), one));
+        others.stream()
+            .filter(one -> !second.contains(one))
+            .forEach(one -> group.network().lose(second.getFirst(), one));
       }
     });
     group.await(() -> !second.isEmpty(), "another server wins");
@@ -165,19 +175,27 @@ class PackedEntriesTest {
 
     group.isolate(second.getFirst(), false);
     NodeValue loser = second.getFirst();
- boolean[] replaced = {false};
-    group.rounds(3, () -> {
-      if (!group.rows(loser, "raft::packed").isEmpty()) {
- replaced[0] = true;
-        assertEquals(List.of(), group.retained(loser, "raft::log").stream().filter(entry -> entry.get(0).equals(Value.of(tail + 1))).toList());
-      }
-    });
+    boolean[] replaced = {false};
+    group.rounds(
+        3,
+        () -> {
+          if (!group.rows(loser, "raft::packed").isEmpty()) {
+            replaced[0] = true;
+            assertEquals(
+                List.of(),
+                group.retained(loser, "raft::log").stream()
+                    .filter(entry -> entry.get(0).equals(Value.of(tail + 1)))
+                    .toList());
+          }
+        });
     group.assertAgreement();
     assertTrue(replaced[0]);
   }
 
   private static StepFunctionCache variant(Map<String, String> mutation) {
-    return new StepFunctionCache(RaftVariant.placement(TALLY, Map.of("f", 1), RaftVariant.LASTING_REPLIES, SMALL_LIMITS, mutation));
+    return new StepFunctionCache(
+        RaftVariant.placement(
+            TALLY, Map.of("f", 1), RaftVariant.LASTING_REPLIES, SMALL_LIMITS, mutation));
   }
 
   private static Set<PackedRun.Cut> search(Seeds seeds) {

@@ -1,27 +1,27 @@
 package dev.dedalus.library;
 
-import dev.dedalus.value.Row;
-import dev.dedalus.evaluate.NodeState;
-import dev.dedalus.simulation.network.SimulationSettings;
-import java.util.ArrayList;
-import dev.dedalus.history.ShardedService;
-import dev.dedalus.evaluate.Message;
-import dev.dedalus.placement.Shard;
-import java.util.stream.LongStream;
-import dev.dedalus.simulation.network.SimulatedNetwork;
-import dev.dedalus.simulation.network.StepFunctionCache;
-import dev.dedalus.faults.RetryingClient;
-import java.util.Set;
-import java.util.SplittableRandom;
-import dev.dedalus.faults.FaultyCluster;
-import java.util.List;
-import dev.dedalus.evaluate.RequestBudget;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.evaluate.Message;
+import dev.dedalus.evaluate.NodeState;
+import dev.dedalus.evaluate.RequestBudget;
+import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.faults.RandomFaults;
+import dev.dedalus.faults.RetryingClient;
+import dev.dedalus.history.ShardedService;
+import dev.dedalus.placement.Shard;
+import dev.dedalus.simulation.network.SimulatedNetwork;
+import dev.dedalus.simulation.network.SimulationSettings;
+import dev.dedalus.simulation.network.StepFunctionCache;
+import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 
 /**
  * Bursts of requests to the service {@code tally}, whose leaders pack them into entries. Commands
@@ -60,7 +60,10 @@ final class PackedRun {
    */
   private record Call(RetryingClient client, String request, Value key, long least) {
     void send(NodeValue to) {
-      client.via(to).submit(1, request, request.equals("spin") ? new Object[] {key, TURNS} : new Object[] {key});
+      client
+          .via(to)
+          .submit(
+              1, request, request.equals("spin") ? new Object[] {key, TURNS} : new Object[] {key});
     }
 
     /** Returns the number in the reply, if that has this name. */
@@ -82,7 +85,12 @@ final class PackedRun {
 
   /** Prepares a run, which adds the situations that it reaches to a set. */
   PackedRun(StepFunctionCache functions, long seed, Set<Cut> cuts) {
-    this.cluster = new FaultyCluster(functions, 1, SimulationSettings.of(seed).withManualTimers().withMaxEvents(20_000), CALM_ROUNDS_MAX);
+    this.cluster =
+        new FaultyCluster(
+            functions,
+            1,
+            SimulationSettings.of(seed).withManualTimers().withMaxEvents(20_000),
+            CALM_ROUNDS_MAX);
     this.kind = Faults.values()[(int) (seed % Faults.values().length)];
     this.random = new SplittableRandom(seed);
     this.faults = new RandomFaults(cluster, RandomFaults.Limit.UNTIL_READY, random).withFreezes();
@@ -95,15 +103,20 @@ final class PackedRun {
     Value applied = state.carried().get("raft::last_applied").first().get(0);
     return !shard.isDown(server)
         && state.rows("raft::packed").stream()
-            .anyMatch(entry -> entry.get(0).compareTo(applied) <= 0 && applied.compareTo(entry.get(1)) < 0);
+            .anyMatch(entry ->
+                entry.get(0).compareTo(applied) <= 0 && applied.compareTo(entry.get(1)) < 0);
   }
 
   /** Runs, and fails unless every request has one outcome that one machine could have given. */
   void check() {
     cluster.awaitReady();
-    servers().stream().filter(_ -> random.nextInt(3) > 0).forEach(server -> cluster.network().setBudget(server, TIGHT));
+    servers().stream()
+        .filter(_ -> random.nextInt(3) > 0)
+        .forEach(server -> cluster.network().setBudget(server, TIGHT));
     if (kind == Faults.FAILED_STEPS) {
-      cluster.failSteps("server", (_, sent) -> !isCalm && sent.relation().equals("taken") && random.nextInt(12) == 0);
+      cluster.failSteps(
+          "server",
+          (_, sent) -> !isCalm && sent.relation().equals("taken") && random.nextInt(12) == 0);
     }
     cluster.onSend(this::note);
     for (int burst = 0; burst < BURSTS; burst++) {
@@ -117,7 +130,13 @@ final class PackedRun {
     cluster.await(this::resendUnanswered, "all requests are answered");
     cluster.awaitReady();
     cluster.rounds(3);
-    calls.stream().filter(call -> !call.request().equals("peek")).forEach(call -> assertEquals(1, call.client().replies().stream().distinct().count(), call.client().replies()::toString));
+    calls.stream()
+        .filter(call -> !call.request().equals("peek"))
+        .forEach(call ->
+            assertEquals(
+                1,
+                call.client().replies().stream().distinct().count(),
+                call.client().replies()::toString));
     KEYS.forEach(this::checkNumbers);
   }
 
@@ -129,7 +148,9 @@ final class PackedRun {
   private NodeValue leaderOf(Value key) {
     SimulatedNetwork shard = shardOf(key);
     return servers().stream()
-        .filter(server -> !shard.isDown(server) && !shard.state(FaultyCluster.process(server)).rows("raft::leading").isEmpty())
+        .filter(server ->
+            !shard.isDown(server)
+                && !shard.state(FaultyCluster.process(server)).rows("raft::leading").isEmpty())
         .findFirst()
         .orElse(servers().get(random.nextInt(servers().size())));
   }
@@ -146,17 +167,23 @@ final class PackedRun {
 
   private void send(String request) {
     Value key = KEYS.get(random.nextInt(KEYS.size()));
-    Call call = new Call(cluster.client(calls.size() + 1), request, key, taken(key).max().orElse(0));
+    Call call =
+        new Call(cluster.client(calls.size() + 1), request, key, taken(key).max().orElse(0));
     calls.add(call);
     call.send(leaderOf(key));
   }
 
   private LongStream taken(Value key) {
-    return calls.stream().filter(call -> call.key().equals(key)).flatMapToLong(call -> call.number("taken"));
+    return calls.stream()
+        .filter(call -> call.key().equals(key))
+        .flatMapToLong(call -> call.number("taken"));
   }
 
   private void injectFault() {
-    boolean isInside = cluster.networks().stream().anyMatch(shard -> servers().stream().anyMatch(server -> isInsideAnEntry(shard, server)));
+    boolean isInside =
+        cluster.networks().stream()
+            .anyMatch(
+                shard -> servers().stream().anyMatch(server -> isInsideAnEntry(shard, server)));
     if (random.nextInt(isInside ? FAULT_ONE_IN / 10 : FAULT_ONE_IN) > 0) {
       return;
     }
@@ -195,7 +222,9 @@ final class PackedRun {
     if (cut != null && !cuts.contains(cut)) {
       SimulatedNetwork network = cluster.shards().network(shard);
       if (servers().stream()
-          .filter(server -> !network.isDown(server) && !network.state(FaultyCluster.process(server)).rows("raft::leading").isEmpty())
+          .filter(server ->
+              !network.isDown(server)
+                  && !network.state(FaultyCluster.process(server)).rows("raft::leading").isEmpty())
           .anyMatch(leader -> isInsideAnEntry(network, leader))) {
         cuts.add(cut);
       }
@@ -215,13 +244,21 @@ final class PackedRun {
     assertEquals(LongStream.rangeClosed(1, numbers.size()).boxed().toList(), numbers);
     for (Call call : calls) {
       if (call.key().equals(key)) {
-        assertTrue(call.number("taken").allMatch(number -> number > call.least()), "a number is stale");
-        assertTrue(call.number("counted").allMatch(count -> count >= call.least() && count <= numbers.size()), "a read is stale");
+        assertTrue(
+            call.number("taken").allMatch(number -> number > call.least()), "a number is stale");
+        assertTrue(
+            call.number("counted")
+                .allMatch(count -> count >= call.least() && count <= numbers.size()),
+            "a read is stale");
       }
     }
     List<List<Row>> tickets =
         servers().stream()
-            .map(server -> shardOf(key).state(FaultyCluster.process(server)).rows("tickets").stream().filter(row -> row.get(0).equals(key)).sorted().toList())
+            .map(server ->
+                shardOf(key).state(FaultyCluster.process(server)).rows("tickets").stream()
+                    .filter(row -> row.get(0).equals(key))
+                    .sorted()
+                    .toList())
             .distinct()
             .toList();
     assertEquals(List.of(numbers.size()), tickets.stream().map(List::size).toList());

@@ -29,7 +29,7 @@ class LimitsTest {
   @Test
   void rulesHaveANumber() {
     String rule = "a(x) :- b(x). ";
-    assertEquals(List.of(), codes(component(rule.repeat(2600))));
+    assertEquals(List.of(), codes(component(rule.repeat(2700))));
     assertEquals(List.of(DiagnosticCode.TOO_LARGE), codes(component(rule.repeat(2602))));
   }
 

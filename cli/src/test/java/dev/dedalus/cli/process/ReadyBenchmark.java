@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * How long a node's process takes until it is ready, and how much memory it has then: with the
- * image's arguments for a container of 512 MiB, without a class cache, with one at a random address, and with one as the image maps it. Needs Linux.
+ * image's arguments for a container of 512 MiB, without a class cache, with one at a random
+ * address, and with one as the image maps it. Needs Linux.
  */
 class ReadyBenchmark {
   private static final int ROUNDS = 7;
@@ -43,7 +44,11 @@ class ReadyBenchmark {
     Start cached = median(cache);
     for (Start start : List.of(plain, relocated, cached)) {
       System.err.printf(
-          Locale.ROOT, "ready after %.2f s, %.0f MiB resident, %.0f MiB private%n", start.seconds(), start.residentMiB(), start.privateMiB());
+          Locale.ROOT,
+          "ready after %.2f s, %.0f MiB resident, %.0f MiB private%n",
+          start.seconds(),
+          start.residentMiB(),
+          start.privateMiB());
     }
     assertTrue(cached.seconds() < plain.seconds());
     assertTrue(cached.privateMiB() < relocated.privateMiB());

@@ -1,11 +1,10 @@
 package dev.dedalus.engine.codegen;
 
-import dev.dedalus.value.Value;
-import dev.dedalus.engine.operators.Stage;
 import dev.dedalus.engine.operators.CountedRelation;
 import dev.dedalus.engine.operators.FunctionCall;
 import dev.dedalus.engine.operators.NodeStores;
 import dev.dedalus.engine.operators.SmallRowSet;
+import dev.dedalus.engine.operators.Stage;
 import dev.dedalus.engine.operators.StageWorklist;
 import dev.dedalus.engine.plan.AntiJoin;
 import dev.dedalus.engine.plan.JoinPlans;
@@ -21,6 +20,7 @@ import dev.dedalus.evaluate.Instruction;
 import dev.dedalus.evaluate.Occurrence;
 import dev.dedalus.evaluate.ir.IndexList;
 import dev.dedalus.value.Type;
+import dev.dedalus.value.Value;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Label;
 import java.lang.classfile.TypeKind;
@@ -51,12 +51,12 @@ final class BodyGenerator {
   private final CodeBuilder code;
   private final NodeStores stores;
   private final LeafCodec codec;
- private final RuleObjects objects;
+  private final RuleObjects objects;
   private final StageWorklist worklist;
   private final TermGenerator terms;
   private final SmallRowSetGenerator smallSets;
   private final TransientRowsGenerator transients;
- private final HeadGenerator heads;
+  private final HeadGenerator heads;
   private final ScanGenerator scans;
   private final RuleContext context;
   private Map<Instruction.Lookup, ScanPlan> scanPlans = Map.of();
@@ -64,7 +64,7 @@ final class BodyGenerator {
   BodyGenerator(CodeBuilder code, EngineState engine, RuleObjects objects, RuleContext context) {
     this.code = code;
     this.stores = engine.stores();
- this.codec = engine.codec();
+    this.codec = engine.codec();
     this.objects = objects;
     this.worklist = engine.worklist();
     this.context = context;
@@ -72,7 +72,7 @@ final class BodyGenerator {
     this.smallSets = new SmallRowSetGenerator(code, objects, terms);
     this.scans = new ScanGenerator(code, stores, objects, terms);
     this.transients = new TransientRowsGenerator(code, objects, terms, worklist);
- this.heads = new HeadGenerator(code, objects, terms, transients, context);
+    this.heads = new HeadGenerator(code, objects, terms, transients, context);
   }
 
   /** Emits a transient or cogroup rule, which loops over all rows of its first literal. */
@@ -80,7 +80,8 @@ final class BodyGenerator {
     int store = start.store();
     int row = code.allocateLocal(TypeKind.INT);
     if (context.scope() == null && start.threshold().isPresent()) {
-      objects.load(code, start.threshold().get().in(stores.table(store), stores.columns(store), codec));
+      objects.load(
+          code, start.threshold().get().in(stores.table(store), stores.columns(store), codec));
       RuntimeMember.EXTREME_ROW.emit(code).istore(row).iload(row).iflt(end);
       from(start, row, end);
       return;
@@ -286,7 +287,8 @@ final class BodyGenerator {
   private void first(int store, int number, List<Operand> key) {
     Index index = context.index(stores, store, number);
     if (context.readsTransient(stores, store)) {
-      transients.first(stores.table(store), stores.indexed(store, number), key, () -> first(index, key));
+      transients.first(
+          stores.table(store), stores.indexed(store, number), key, () -> first(index, key));
     } else {
       first(index, key);
     }
@@ -348,7 +350,8 @@ final class BodyGenerator {
     List<Operand> key = terms.slots(contains.key());
     if (context.readsTransient(stores, store)) {
       Table table = stores.table(store);
-      transients.first(table, IntStream.range(0, table.width).toArray(), key, () -> find(store, key));
+      transients.first(
+          table, IntStream.range(0, table.width).toArray(), key, () -> find(store, key));
     } else {
       if (!contains.expected()) {
         skipIfEmpty(new IndexList(List.of(store)), absent);

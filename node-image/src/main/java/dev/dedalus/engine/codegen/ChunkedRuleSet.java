@@ -29,14 +29,10 @@ final class ChunkedRuleSet extends CompiledRuleSet {
     }
   }
 
-  
-
   @Override
   public CompiledRuleSet readersOf(int store) {
     return readers[store].length == 1 ? readers[store][0] : this;
   }
-
-  
 
   @Override
   public void runIncremental(int store, int row, int sign) {

@@ -1,10 +1,10 @@
 package dev.dedalus.engine.codegen;
 
-import dev.dedalus.engine.operators.TransientRelation;
 import dev.dedalus.engine.operators.CountedRelation;
 import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.HeadSinks;
 import dev.dedalus.engine.operators.SmallRowSet;
+import dev.dedalus.engine.operators.TransientRelation;
 import dev.dedalus.engine.storage.Table;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Label;
@@ -22,14 +22,19 @@ final class HeadGenerator {
   private final RuleObjects objects;
   private final TermGenerator terms;
   private final RuleContext context;
- private final TransientRowsGenerator transients;
+  private final TransientRowsGenerator transients;
   private final List<Read> reads = new ArrayList<>();
 
   /** A row that the body has read: the local variable with its number, and its leaves. */
   private record Read(Table table, int row, List<Operand.Piece> leaves) {}
 
-  HeadGenerator(CodeBuilder code, RuleObjects objects, TermGenerator terms, TransientRowsGenerator transients, RuleContext context) {
- this.transients = transients;
+  HeadGenerator(
+      CodeBuilder code,
+      RuleObjects objects,
+      TermGenerator terms,
+      TransientRowsGenerator transients,
+      RuleContext context) {
+    this.transients = transients;
     this.code = code;
     this.objects = objects;
     this.terms = terms;
@@ -79,7 +84,9 @@ final class HeadGenerator {
         && row(rows, columns).isPresent()) {
       RuntimeMember.RELATION_DELETE.emit(
           objects.load(code, rows).iload(row(rows, columns).orElseThrow()));
-    } else if (head instanceof TransientRelation relation && context.isTransient() && TransientRowsGenerator.canDerive(relation)) {
+    } else if (head instanceof TransientRelation relation
+        && context.isTransient()
+        && TransientRowsGenerator.canDerive(relation)) {
       transients.derive(relation, columns);
     } else if (head instanceof SmallRowSet smallSet) {
       new SmallRowSetGenerator(code, objects, terms).derive(smallSet, columns);

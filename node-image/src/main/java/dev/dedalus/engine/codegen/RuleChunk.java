@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The join orders that go into one generated class, without those of transient rules. Most nodes have one chunk. A large node needs
- * several, because a class has a limited constant pool, and the methods that dispatch to its rules
- * must stay short enough for the JIT compiler.
+ * The join orders that go into one generated class, without those of transient rules. Most nodes
+ * have one chunk. A large node needs several, because a class has a limited constant pool, and the
+ * methods that dispatch to its rules must stay short enough for the JIT compiler.
  */
 record RuleChunk(JoinPlans joins) {
 

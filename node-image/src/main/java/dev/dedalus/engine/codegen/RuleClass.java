@@ -1,24 +1,26 @@
 package dev.dedalus.engine.codegen;
 
-import java.lang.classfile.MethodModel;
-import java.lang.classfile.ClassFile;
-import dev.dedalus.engine.plan.NotCompiledException;
-import java.lang.invoke.MethodHandles;
-import java.lang.classfile.ClassModel;
-import java.util.function.Consumer;
-import java.util.Optional;
-import java.lang.classfile.ClassBuilder;
-import java.lang.constant.ClassDesc;
 import static java.lang.constant.ConstantDescs.INIT_NAME;
+
+import dev.dedalus.engine.plan.NotCompiledException;
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.CodeAttribute;
+import java.lang.constant.ClassDesc;
+import java.lang.invoke.MethodHandles;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Builds and loads a class with rules, in a form that the shards of a process share if possible.
  *
  * @param members writes the methods, and may be called twice
  */
-record RuleClass<T>(ClassDesc name, Class<T> parent, BiConsumer<ClassBuilder, RuleObjects> members) {
+record RuleClass<T>(
+    ClassDesc name, Class<T> parent, BiConsumer<ClassBuilder, RuleObjects> members) {
   /** The JIT compiler does not compile longer methods. */
   static final int METHOD_BYTES_MAX = 8_000;
 

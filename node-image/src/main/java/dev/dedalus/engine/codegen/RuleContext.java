@@ -1,12 +1,12 @@
 package dev.dedalus.engine.codegen;
 
-import dev.dedalus.engine.operators.TransientRelation;
 import dev.dedalus.engine.operators.CountedRelation;
 import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.NodeStores;
 import dev.dedalus.engine.operators.RecursiveRelation;
 import dev.dedalus.engine.operators.RuleScope;
 import dev.dedalus.engine.operators.SmallRowSet;
+import dev.dedalus.engine.operators.TransientRelation;
 import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.Table;
 import org.jspecify.annotations.Nullable;

@@ -3,40 +3,29 @@ package dev.dedalus.engine.codegen;
 import static java.lang.classfile.ClassFile.ACC_PRIVATE;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
-import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
 import dev.dedalus.engine.operators.CogroupAggregate;
 import dev.dedalus.engine.operators.CogroupOperator;
 import dev.dedalus.engine.operators.CompiledRuleSet;
 import dev.dedalus.engine.operators.NodeStores;
-import dev.dedalus.engine.operators.SmallRowSet;
-import dev.dedalus.engine.operators.StageWorklist;
 import dev.dedalus.engine.plan.JoinPlans;
-import dev.dedalus.engine.plan.MinMaxPruning;
 import dev.dedalus.engine.plan.NotCompiledException;
-import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.Table;
 import dev.dedalus.evaluate.Instruction;
 import dev.dedalus.evaluate.Occurrence;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Label;
-import java.lang.classfile.MethodModel;
 import java.lang.classfile.TypeKind;
-import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.SwitchCase;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.lang.invoke.MethodHandles;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Generates the class for each {@link RuleChunk}, with one method for each join order of each rule
@@ -238,7 +227,9 @@ public final class RuleGenerator {
     Occurrence join = start.occurrence();
     BodyGenerator body =
         new BodyGenerator(
-            code, engine, objects,
+            code,
+            engine,
+            objects,
             new RuleContext(code.parameterSlot(0), code.parameterSlot(1), join.negated(), null));
     Label end = code.newLabel();
     body.skipIfEmpty(join.joined(), end);
@@ -252,8 +243,7 @@ public final class RuleGenerator {
     int sign = code.allocateLocal(TypeKind.INT);
     code.loadConstant(Table.NONE).istore(none).iconst_1().istore(sign);
     BodyGenerator body =
-        new BodyGenerator(
-            code, engine, objects, new RuleContext(none, sign, false, null));
+        new BodyGenerator(code, engine, objects, new RuleContext(none, sign, false, null));
     Label end = code.newLabel();
     body.write(rule, end);
     code.labelBinding(end).return_();

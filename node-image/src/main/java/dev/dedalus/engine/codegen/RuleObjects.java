@@ -5,7 +5,6 @@ import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
-import dev.dedalus.engine.operators.CompiledRuleSet;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeBuilder;
@@ -74,8 +73,7 @@ final class RuleObjects {
         MethodTypeDesc.of(CD_void, CD_Object.arrayType()),
         ClassFile.ACC_PUBLIC,
         code -> {
-          code.aload(0)
-              .invokespecial(HiddenClasses.desc(parent), INIT_NAME, MTD_void);
+          code.aload(0).invokespecial(HiddenClasses.desc(parent), INIT_NAME, MTD_void);
           fields.forEach((use, name) ->
               code.aload(0)
                   .aload(1)

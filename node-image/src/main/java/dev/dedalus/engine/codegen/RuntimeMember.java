@@ -35,9 +35,9 @@ import java.util.function.Consumer;
 final class RuntimeMember {
   static final RuntimeMember TABLE_PAGE = method(Table.class, "page", int.class);
   static final RuntimeMember RUN = method(Runnable.class, "run");
- static final RuntimeMember TABLE_FIRST_PAGE = method(Table.class, "firstPage");
- static final RuntimeMember TABLE_SET_TOP = assignment(Table.class, "top");
- static final RuntimeMember TABLE_TOP = field(Table.class, "top");
+  static final RuntimeMember TABLE_FIRST_PAGE = method(Table.class, "firstPage");
+  static final RuntimeMember TABLE_SET_TOP = assignment(Table.class, "top");
+  static final RuntimeMember TABLE_TOP = field(Table.class, "top");
   static final RuntimeMember TABLE_SIZE = method(Table.class, "size");
   static final RuntimeMember TABLE_FIND = method(Table.class, "find");
 
@@ -74,8 +74,8 @@ final class RuntimeMember {
       method(StepBudget.class, "countRange", int.class, long.class, long.class, boolean.class);
   static final RuntimeMember WORK_ENTER = method(WorkMeter.class, "enter", int.class);
   static final RuntimeMember WORK_START_RULE = method(WorkMeter.class, "startRule");
- static final RuntimeMember BUDGET_COUNT_DERIVATION = method(StepBudget.class, "countDerivation");
- static final RuntimeMember WORK_VISIT = method(WorkMeter.class, "visit");
+  static final RuntimeMember BUDGET_COUNT_DERIVATION = method(StepBudget.class, "countDerivation");
+  static final RuntimeMember WORK_VISIT = method(WorkMeter.class, "visit");
   static final RuntimeMember BUDGET_COUNT_VALUE = method(StepBudget.class, "countValue", int.class);
   static final RuntimeMember AGGREGATE_FOLD = method(CogroupAggregate.class, "fold");
   static final RuntimeMember EXTREME_ROW = method(MinMaxPruning.Search.class, "row");

@@ -1,6 +1,5 @@
 package dev.dedalus.engine.codegen;
 
-import dev.dedalus.engine.operators.CompiledRuleSet;
 import java.lang.invoke.MethodHandles;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

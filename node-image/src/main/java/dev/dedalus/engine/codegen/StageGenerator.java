@@ -1,23 +1,24 @@
 package dev.dedalus.engine.codegen;
 
-import java.lang.constant.MethodTypeDesc;
-import java.util.stream.IntStream;
-import dev.dedalus.evaluate.ir.IndexList;
-import dev.dedalus.engine.plan.JoinPlans;
-import java.lang.classfile.Label;
-import java.lang.classfile.CodeBuilder;
-import java.lang.classfile.ClassBuilder;
-import dev.dedalus.engine.operators.CompiledStages;
-import java.util.List;
-import dev.dedalus.evaluate.ir.Catalog;
-import dev.dedalus.engine.operators.StageSchedule;
-import java.lang.constant.ClassDesc;
 import static java.lang.classfile.ClassFile.ACC_PRIVATE;
 import static java.lang.classfile.ClassFile.ACC_PUBLIC;
 import static java.lang.constant.ConstantDescs.CD_long;
 import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.MTD_void;
+
+import dev.dedalus.engine.operators.CompiledStages;
 import dev.dedalus.engine.operators.Stage;
+import dev.dedalus.engine.operators.StageSchedule;
+import dev.dedalus.engine.plan.JoinPlans;
+import dev.dedalus.evaluate.ir.Catalog;
+import dev.dedalus.evaluate.ir.IndexList;
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Label;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Generates the stages of a tick, with one class for each word of the {@link StageWorklist}. Its

@@ -1,15 +1,15 @@
 package dev.dedalus.engine.codegen;
 
 import dev.dedalus.engine.operators.HeadSink;
-import java.lang.classfile.Label;
-import java.lang.classfile.TypeKind;
+import dev.dedalus.engine.operators.StageWorklist;
+import dev.dedalus.engine.operators.TransientRelation;
 import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.Table;
-import java.util.List;
-import dev.dedalus.engine.operators.TransientRelation;
-import dev.dedalus.engine.operators.StageWorklist;
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.util.List;
 
 /**
  * Generates the accesses to a {@link TransientRelation}. Most ticks handle one request, so most of

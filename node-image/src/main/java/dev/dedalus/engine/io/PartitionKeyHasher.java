@@ -1,6 +1,5 @@
 package dev.dedalus.engine.io;
 
-import java.util.List;
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.engine.storage.CanonicalEncoder;
 import dev.dedalus.engine.storage.LeafCodec;
@@ -8,6 +7,7 @@ import dev.dedalus.engine.storage.RowLayout;
 import dev.dedalus.placement.Computation;
 import dev.dedalus.placement.Key;
 import dev.dedalus.transport.RowBytes;
+import java.util.List;
 
 /** Computes the hash slot of a row's partition key directly from its leaves. */
 final class PartitionKeyHasher {

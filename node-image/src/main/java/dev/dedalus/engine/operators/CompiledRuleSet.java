@@ -1,16 +1,14 @@
 package dev.dedalus.engine.operators;
 
 /**
- * The entry points of the class that is generated for the rules of a node, other than the
- * transient ones, which are {@link CompiledStages}. The generator overrides these methods by name.
+ * The entry points of the class that is generated for the rules of a node, other than the transient
+ * ones, which are {@link CompiledStages}. The generator overrides these methods by name.
  */
 public abstract class CompiledRuleSet {
   /** Returns the smallest rule set that has all incremental rules that read a store. */
   public CompiledRuleSet readersOf(int store) {
     return this;
   }
-
-  
 
   /** Runs the incremental rules that read a store, for an insertion (1) or a deletion (-1). */
   public abstract void runIncremental(int store, int row, int sign);

@@ -1,6 +1,5 @@
 package dev.dedalus.engine.operators;
 
-import java.util.Arrays;
 import static dev.dedalus.engine.operators.RowStates.CARRIED;
 import static dev.dedalus.engine.operators.RowStates.DELETED;
 import static dev.dedalus.engine.operators.RowStates.FORGETTABLE;
@@ -17,6 +16,7 @@ import dev.dedalus.engine.storage.BlobColumns;
 import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.IntList;
 import dev.dedalus.engine.storage.Table;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;

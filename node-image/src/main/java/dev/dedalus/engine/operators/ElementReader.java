@@ -2,6 +2,7 @@ package dev.dedalus.engine.operators;
 
 import dev.dedalus.engine.storage.BlobPool;
 import dev.dedalus.engine.storage.CanonicalDecoder;
+
 /**
  * One call site of {@code unpack_element}. It remembers where the last element ended, so reading
  * all elements in order takes linear time.

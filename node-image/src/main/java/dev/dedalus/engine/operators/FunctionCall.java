@@ -65,7 +65,9 @@ public final class FunctionCall implements BytesFunction.Result {
     this.ends = new int[types.size()];
     this.callWork = (long) Math.clamp(CALL_WORK * function.cost(), CALL_WORK, Integer.MAX_VALUE);
     this.scanned =
-        direct != null && (function instanceof ByteSize || !direct.scansArguments()) ? new int[0] : this.types.handles();
+        direct != null && (function instanceof ByteSize || !direct.scansArguments())
+            ? new int[0]
+            : this.types.handles();
   }
 
   /** Like {@link #apply()}, but first counts the work of the call. */

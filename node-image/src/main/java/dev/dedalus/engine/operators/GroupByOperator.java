@@ -165,7 +165,7 @@ final class GroupByOperator implements MemoryOwner {
   /** Aggregates a transient body. */
   void foldTransient() {
     budget.enter(rule.rule(), rule.head(), 0);
-    
+
     try {
       int current = Table.NONE;
       for (int row = 0; row < body.top; row++) {
@@ -240,7 +240,7 @@ final class GroupByOperator implements MemoryOwner {
     rows.clear();
     rows.trim();
     touched.trim();
- runs.trim();
+    runs.trim();
     folds.trim(groups.top);
   }
 }

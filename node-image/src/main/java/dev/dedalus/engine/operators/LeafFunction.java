@@ -44,7 +44,8 @@ interface LeafFunction {
       case Pack _ -> Optional.of(pack(CanonicalEncoder.of(types.getFirst(), codec), blobs));
       case Unpack unpack -> {
         CanonicalDecoder decoder = CanonicalDecoder.of(unpack.type(), codec);
-        yield Optional.of(unpack.ofElement() ? new ElementReader(decoder, blobs) : unpack(decoder, blobs));
+        yield Optional.of(
+            unpack.ofElement() ? new ElementReader(decoder, blobs) : unpack(decoder, blobs));
       }
       case SetFunction(SetFunction.Kind kind) ->
           Optional.of(

@@ -192,7 +192,8 @@ public final class NodeMemory {
    */
   public void endStep(long derived, long deleted) {
     long changes = derived + deleted;
-    changesSinceTrim += changes >= Capacity.RETAINED ? changes : deleted + derived / DERIVED_PER_DELETED;
+    changesSinceTrim +=
+        changes >= Capacity.RETAINED ? changes : deleted + derived / DERIVED_PER_DELETED;
     if (compacting || changesSinceTrim >= Capacity.RETAINED) {
       compact();
     }

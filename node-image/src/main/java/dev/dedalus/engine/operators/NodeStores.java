@@ -218,7 +218,7 @@ public final class NodeStores {
           tables[store], found ? indexes[store] : new Index[0], blobs, worklist, store);
     }
     Index.share(List.of(indexes[store]));
- return new CountedRelation(
+    return new CountedRelation(
         tables[store], indexes[store], blobs, worklist, store, plan.lifetime(store));
   }
 

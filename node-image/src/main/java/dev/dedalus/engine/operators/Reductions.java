@@ -1,12 +1,12 @@
 package dev.dedalus.engine.operators;
 
-import dev.dedalus.syntax.Term.AggregateKind;
-import dev.dedalus.evaluate.ir.RuleSet.NumberColumn;
-import dev.dedalus.evaluate.ir.Fold;
-import dev.dedalus.evaluate.ir.RuleSet.NumberingRule;
-import dev.dedalus.evaluate.ir.Catalog;
-import dev.dedalus.evaluate.ir.RuleSet.AggregateRule;
 import dev.dedalus.engine.operators.Stage.Source;
+import dev.dedalus.evaluate.ir.Catalog;
+import dev.dedalus.evaluate.ir.Fold;
+import dev.dedalus.evaluate.ir.RuleSet.AggregateRule;
+import dev.dedalus.evaluate.ir.RuleSet.NumberColumn;
+import dev.dedalus.evaluate.ir.RuleSet.NumberingRule;
+import dev.dedalus.syntax.Term.AggregateKind;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,6 +45,8 @@ final class Reductions {
   }
 
   private static Source source(NumberColumn column) {
-    return column.counts() ? new Source.Constant(0) : new Source.Column(column.columns().getFirst());
+    return column.counts()
+        ? new Source.Constant(0)
+        : new Source.Column(column.columns().getFirst());
   }
 }

@@ -12,8 +12,8 @@ public sealed interface Stage {
   record Operator(Runnable operator) implements Stage {}
 
   /**
-   * An aggregate or a numbering of a transient body. Most ticks handle one request, so the body
-   * has one row, and the head is only a projection of it.
+   * An aggregate or a numbering of a transient body. Most ticks handle one request, so the body has
+   * one row, and the head is only a projection of it.
    *
    * @param rule the number of the rule, for errors
    * @param columns the columns of the head if the body has one row

@@ -1,13 +1,11 @@
 package dev.dedalus.engine.operators;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.Collection;
-import java.util.List;
 import dev.dedalus.engine.storage.BatchQueue;
 import dev.dedalus.engine.storage.IntList;
-import java.util.Arrays;
-import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Tracks the stages that must run in this tick, and the stores that have work at the end of the
@@ -43,7 +41,9 @@ public final class StageWorklist {
     static List<Bits> of(Collection<Integer> numbers) {
       SortedMap<Integer, Long> words = new TreeMap<>();
       numbers.forEach(number -> words.merge(number / Long.SIZE, 1L << number, (a, b) -> a | b));
-      return words.entrySet().stream().map(each -> new Bits(each.getKey(), each.getValue())).toList();
+      return words.entrySet().stream()
+          .map(each -> new Bits(each.getKey(), each.getValue()))
+          .toList();
     }
   }
 
@@ -57,14 +57,14 @@ public final class StageWorklist {
     this.stages = stages;
     this.due = new long[count / Long.SIZE + 1];
     this.filled = new FilledTables(stages.length);
- this.budget = budget;
+    this.budget = budget;
   }
 
   /** Reports that all stages of a tick have run. */
   public void endTick() {
     first = false;
     budget.nextTick();
- filled.endTick(budget.tick());
+    filled.endTick(budget.tick());
   }
 
   /** Whether the node's first tick has not ended yet. */

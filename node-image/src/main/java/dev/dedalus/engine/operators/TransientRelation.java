@@ -1,9 +1,9 @@
 package dev.dedalus.engine.operators;
 
-import java.util.List;
-import java.util.Collection;
 import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.Table;
+import java.util.Collection;
+import java.util.List;
 
 /**
  * A relation whose rows last for one tick, such as arrivals and what is derived from them. The end
@@ -53,7 +53,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     this.worklist = worklist;
     this.number = number;
     this.later = new Table(table.width);
- worklist.filled.register(number, table);
+    worklist.filled.register(number, table);
     resetIndexes();
   }
 
@@ -119,14 +119,14 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     if (table.top == 0) {
       table.append(cells, from);
       worklist.filled.add(number);
- worklist.schedule(readers);
+      worklist.schedule(readers);
     } else {
       addAnother(cells, from);
     }
   }
 
   private void addAnother(long[] cells, int from) {
- end();
+    end();
     if (!hashed && (distinct || needsHashing(table))) {
       hashed = true;
       table.deduplicate();
@@ -137,13 +137,11 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     }
   }
 
-  
-
   private void checkLimits(Table rows, int before) {
     StepBudget budget = worklist.budget;
     int known = tickAfter == budget.tick() ? before : 0;
- boolean hadRow = worklist.filled.wasFilledBefore(number, budget.tick());
- budget.checkGain(number, rows.top - Math.max(known, hadRow ? 1 : 0));
+    boolean hadRow = worklist.filled.wasFilledBefore(number, budget.tick());
+    budget.checkGain(number, rows.top - Math.max(known, hadRow ? 1 : 0));
     budget.checkRoom(number, rows);
   }
 

@@ -58,7 +58,7 @@ public final class DuplicateAnalysis {
     return !(fold instanceof Fold.Over(AggregateKind kind, _, _))
         || kind == AggregateKind.MIN
         || kind == AggregateKind.MAX
- || kind == AggregateKind.COLLECT;
+        || kind == AggregateKind.COLLECT;
   }
 
   private void probe(Instruction instruction, boolean inRange) {

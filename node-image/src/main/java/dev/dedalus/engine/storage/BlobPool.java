@@ -1,6 +1,5 @@
 package dev.dedalus.engine.storage;
 
-
 import dev.dedalus.frame.Bytes;
 import dev.dedalus.transport.RowBytes;
 import java.util.Arrays;
@@ -160,10 +159,7 @@ public final class BlobPool {
 
   /** Like {@link #usedBytes}, but with the free blocks and handles. */
   public long allocatedBytes() {
-    return allocator.usedBytes()
-        + allocator.freeBytes()
-        
-        + chains.allocatedBytes();
+    return allocator.usedBytes() + allocator.freeBytes() + chains.allocatedBytes();
   }
 
   /** Returns the array that holds a blob's bytes, starting at {@link #offset}, until a sweep. */
@@ -270,7 +266,7 @@ public final class BlobPool {
       free = get(handle, PAGE);
       return handle;
     }
-    
+
     return top++;
   }
 
@@ -282,5 +278,4 @@ public final class BlobPool {
     set(handle, PAGE, free);
     free = handle;
   }
-
 }

@@ -1,10 +1,10 @@
 package dev.dedalus.engine.storage;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import dev.dedalus.frame.Bytes;
 import dev.dedalus.value.Type;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the leaves of a value directly from the bytes that a {@link CanonicalEncoder} writes. */
 public final class CanonicalDecoder {
@@ -33,7 +33,8 @@ public final class CanonicalDecoder {
     this.kind = shape.kind();
     this.width = shape.width();
     this.codec = codec;
-    this.elements = shape.elements().stream().map(one -> of(one, codec)).toArray(CanonicalDecoder[]::new);
+    this.elements =
+        shape.elements().stream().map(one -> of(one, codec)).toArray(CanonicalDecoder[]::new);
     this.set = type instanceof Type.SetOf(Type element) ? SetBuffers.of(element, codec) : null;
   }
 

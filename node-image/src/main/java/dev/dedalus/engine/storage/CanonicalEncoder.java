@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CanonicalEncoder {
   private final ValueShape.Kind kind;
- private final int width;
+  private final int width;
   private final LeafCodec codec;
   private final CanonicalEncoder[] elements;
 
@@ -22,12 +22,15 @@ public final class CanonicalEncoder {
 
   private CanonicalEncoder(Type type, LeafCodec codec) {
     ValueShape shape = ValueShape.of(type);
- this.kind = shape.kind();
- this.width = shape.width();
+    this.kind = shape.kind();
+    this.width = shape.width();
     this.codec = codec;
-    this.elements = shape.elements().stream().map(one -> of(one, codec)).toArray(CanonicalEncoder[]::new);
+    this.elements =
+        shape.elements().stream().map(one -> of(one, codec)).toArray(CanonicalEncoder[]::new);
     this.cursor =
-        type instanceof Type.SetOf(Type element) ? new SetEncoding.Cursor(element, codec.blobs()) : null;
+        type instanceof Type.SetOf(Type element)
+            ? new SetEncoding.Cursor(element, codec.blobs())
+            : null;
   }
 
   /** Returns the encoder for a type. */

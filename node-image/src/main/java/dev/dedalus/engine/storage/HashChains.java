@@ -23,7 +23,7 @@ final class HashChains {
   static final int DOUBLED_BUCKETS_MAX = 1 << 17;
 
   private static final int FIRST = 16;
- private static final int LINK_INTS = 2;
+  private static final int LINK_INTS = 2;
 
   /** A table has up to four buckets for each entry, so both outgrow their first page together. */
   private static final int BUCKETS_PER_ENTRY = 4;

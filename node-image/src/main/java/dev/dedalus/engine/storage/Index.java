@@ -89,7 +89,8 @@ public final class Index {
   }
 
   private boolean readsOnly(int[] leaves) {
-    return Arrays.stream(columns).allMatch(own -> Arrays.stream(leaves).anyMatch(leaf -> leaf == own));
+    return Arrays.stream(columns)
+        .allMatch(own -> Arrays.stream(leaves).anyMatch(leaf -> leaf == own));
   }
 
   /** Whether a row stays in its place if only leaves other than these change. */

@@ -2,6 +2,7 @@ package dev.dedalus.engine.storage;
 
 import dev.dedalus.value.Type;
 import java.util.List;
+
 /**
  * The outermost constructor of a type, in a form that a fast {@code switch} can select on.
  *
@@ -9,7 +10,16 @@ import java.util.List;
  * @param width the number of leaves of a value
  */
 record ValueShape(Kind kind, List<Type> elements, int width) {
-  enum Kind { INT, BOOL, STRING, BYTES, NODE, CLIENT, TUPLE, SET }
+  enum Kind {
+    INT,
+    BOOL,
+    STRING,
+    BYTES,
+    NODE,
+    CLIENT,
+    TUPLE,
+    SET
+  }
 
   static ValueShape of(Type type) {
     int width = LeafColumn.of(type).size();

@@ -1,10 +1,8 @@
 package dev.dedalus.router.request;
 
-import dev.dedalus.client.Field;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.semantics.IntRange;
-import java.util.List;
 import java.util.Optional;
 
 /** A field of a request whose value is outside the range that the program declares for it. */

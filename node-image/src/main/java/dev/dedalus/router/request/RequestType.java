@@ -1,6 +1,5 @@
 package dev.dedalus.router.request;
 
-import dev.dedalus.semantics.IntRange;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
@@ -10,6 +9,7 @@ import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.RouterSignals;
+import dev.dedalus.semantics.IntRange;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.Request.Target;
@@ -92,7 +92,7 @@ public record RequestType(
               placement.program().component(request.component()).instances(),
               new RequestRows(relation, catalogue),
               answerSize,
- RangedField.of(catalogue.requests().get(number), request),
+              RangedField.of(catalogue.requests().get(number), request),
               isConsumer,
               sending.contains(request.relation())));
     }

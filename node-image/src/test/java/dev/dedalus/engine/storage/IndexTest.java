@@ -97,6 +97,30 @@ class IndexTest {
   }
 
   @Test
+  void anIndexOnFewerColumnsServesTheLookupsOnlyWhileItsKeysAreUnique() {
+    Index coarse = new Index(table, new int[] {1});
+    Index.share(List.of(index, coarse));
+    for (long i = 0; i < 5_000; i++) {
+      add(List.of(0L, i, i % 2));
+      coarse.add(Objects.requireNonNull(numbers.get(rows.getLast())));
+      if (rows.size() > 10) {
+        coarse.remove(Objects.requireNonNull(numbers.get(rows.getFirst())));
+        check(remove(0));
+      }
+      check(rows.getLast());
+      check(List.of(0L, i, 2L));
+    }
+    assertTrue(index.isSuspended());
+
+    for (List<Long> row : List.of(List.of(1L, 4_999L, 1L), List.of(0L, 4_999L, 0L))) {
+      add(row);
+      coarse.add(Objects.requireNonNull(numbers.get(row)));
+      checkAllRows();
+    }
+    assertFalse(index.isSuspended());
+  }
+
+  @Test
   void anEmptyKeyListsAllRows() {
     Index all = new Index(table, new int[0]);
     SplittableRandom random = new SplittableRandom(1);

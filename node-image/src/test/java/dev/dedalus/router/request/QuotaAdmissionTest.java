@@ -143,7 +143,7 @@ class QuotaAdmissionTest {
             put.instances(),
             put.rows(),
             put.answerSize(),
- put.ranges(),
+            put.ranges(),
             false,
             false),
         id,

@@ -42,7 +42,10 @@ final class StandardFunctions {
   /** The functions of generated rules, which have only their names with {@code self::}. */
   static List<ProgramFunction> internal() {
     return Stream.<ProgramFunction>concat(
-            Stream.of(new SetInsertion(), new SlotFunction(), new Unpack(Type.Basic.BYTES, _ -> true, true)),
+            Stream.of(
+                new SetInsertion(),
+                new SlotFunction(),
+                new Unpack(Type.Basic.BYTES, _ -> true, true)),
             Stream.of(ArithmeticFailure.Kind.values()).map(ArithmeticFailure::new))
         .toList();
   }

@@ -19,7 +19,8 @@ import java.util.function.Predicate;
  * @param exists whether the program has a node
  * @param ofElement whether this is {@code unpack_element}
  */
-public record Unpack(Type type, Predicate<NodeValue> exists, boolean ofElement) implements GenericFunction {
+public record Unpack(Type type, Predicate<NodeValue> exists, boolean ofElement)
+    implements GenericFunction {
   /** Creates {@code unpack}. */
   public Unpack(Type type, Predicate<NodeValue> exists) {
     this(type, exists, false);
@@ -33,7 +34,7 @@ public record Unpack(Type type, Predicate<NodeValue> exists, boolean ofElement) 
   @Override
   public List<Optional<Type>> arguments() {
     Optional<Type> bytes = Optional.of(Type.Basic.BYTES);
- return ofElement ? List.of(bytes, Optional.of(Type.Basic.INT)) : List.of(bytes);
+    return ofElement ? List.of(bytes, Optional.of(Type.Basic.INT)) : List.of(bytes);
   }
 
   @Override
@@ -54,9 +55,11 @@ public record Unpack(Type type, Predicate<NodeValue> exists, boolean ofElement) 
   @Override
   public Optional<List<Value>> apply(List<Value> arguments) {
     byte[] bytes = ((Value.BytesValue) arguments.getFirst()).array();
-    Optional<Value> value = ofElement
-        ? CanonicalValues.decodeElement(bytes, ((Value.IntValue) arguments.getLast()).value(), type, exists)
-        : CanonicalValues.decode(bytes, type, exists);
+    Optional<Value> value =
+        ofElement
+            ? CanonicalValues.decodeElement(
+                bytes, ((Value.IntValue) arguments.getLast()).value(), type, exists)
+            : CanonicalValues.decode(bytes, type, exists);
     return value.map(List::of);
   }
 }

@@ -21,7 +21,8 @@ public final class DeclaredFunctions {
     for (Function function : program.functions().values()) {
       if (registry.find(function.name()).orElse(null) instanceof Unpack unpack) {
         Type type = function.results().getFirst();
-        typed.put(function.name(), new Unpack(type, node -> exists(program, node), unpack.ofElement()));
+        typed.put(
+            function.name(), new Unpack(type, node -> exists(program, node), unpack.ofElement()));
       }
     }
     return (typed.isEmpty() ? registry : registry.with(typed)).with(program.arithmetic());

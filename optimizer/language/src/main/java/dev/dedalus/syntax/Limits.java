@@ -8,7 +8,7 @@ public final class Limits {
   /**
    * Of a program, permissions to forget included. It must grow with the library, whose rules count.
    */
-  public static final int RULES = 2_600;
+  public static final int RULES = 2_700;
 
   /** Columns of a relation, rows included; the client of a request not counted. */
   public static final int ARITY = 32;

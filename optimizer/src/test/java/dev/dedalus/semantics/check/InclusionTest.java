@@ -145,7 +145,7 @@ class InclusionTest {
     String rule = "r(x) :- input(x). ";
     String feed = "include \"f\" as e; e::input(1) :- self(_).";
     assertEquals(List.of(), codes(feed, one(rule.repeat(2598))));
-    assertEquals(List.of(DiagnosticCode.TOO_LARGE), codes(feed, one(rule.repeat(2600))));
+    assertEquals(List.of(DiagnosticCode.TOO_LARGE), codes(feed, one(rule.repeat(2700))));
   }
 
   @Test

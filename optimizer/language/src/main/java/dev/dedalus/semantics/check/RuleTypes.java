@@ -300,8 +300,10 @@ final class RuleTypes {
         }
       }
       case Pack _, Unpack _ -> {
-        arguments.stream().skip(1).forEach(number ->
-            agree(graph.of(Type.Basic.INT, Span.NONE), number, "an argument of " + title));
+        arguments.stream()
+            .skip(1)
+            .forEach(number ->
+                agree(graph.of(Type.Basic.INT, Span.NONE), number, "an argument of " + title));
         Function declared = inference.program().functions().get(name);
         if (declared != null) {
           agree(
