@@ -17,5 +17,10 @@
       <artifactId>jraft-core</artifactId>
       <version>1.4.1</version>
     </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>1.0.1</version>
+    </dependency>
   </dependencies>
 </project>

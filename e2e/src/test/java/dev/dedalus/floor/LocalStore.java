@@ -81,8 +81,8 @@ final class LocalStore implements Servers {
     assertEquals(0, kill.waitFor());
   }
 
-  /** Lets the store run for some time, and fails if it exits. */
-  void runFor(Duration time) throws InterruptedException {
+  @Override
+  public void runFor(Duration time) throws InterruptedException {
     assertFalse(command.waitFor(time), "the store has exited");
   }
 

@@ -1,5 +1,7 @@
 package dev.dedalus.floor;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import java.time.Duration;
 import dev.dedalus.testcluster.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,23 +19,26 @@ final class PeerStore implements Servers {
   private static final int MEMBERS = 3;
 
   private final Processes members = new Processes();
-  private final int leaderPort;
+  private final Member leader;
+
+  private record Member(Process process, int clientPort) {}
 
   private PeerStore(List<String> program, Path directory) throws IOException {
     Files.createDirectories(directory);
     List<Integer> ports = FreePorts.any(2 * MEMBERS);
-    CompletableFuture<Integer> leader = new CompletableFuture<>();
+    CompletableFuture<Member> elected = new CompletableFuture<>();
     for (int member = 0; member < MEMBERS; member++) {
       int clientPort = ports.get(MEMBERS + member);
       List<String> command = new ArrayList<>(program);
       command.addAll(List.of("" + member, "data-" + member, "" + clientPort));
       ports.subList(0, MEMBERS).forEach(port -> command.add("" + port));
-      BufferedReader output = members.start(command, directory).inputReader();
+      Member started = new Member(members.start(command, directory), clientPort);
+      BufferedReader output = started.process().inputReader();
       Thread.startVirtualThread(
-          () -> output.lines().filter("leader"::equals).forEach(_ -> leader.complete(clientPort)));
+          () -> output.lines().filter("leader"::equals).forEach(_ -> elected.complete(started)));
     }
     try {
-      leaderPort = leader.orTimeout(2, TimeUnit.MINUTES).join();
+      leader = elected.orTimeout(2, TimeUnit.MINUTES).join();
     } catch (CompletionException noLeader) {
       members.close();
       throw noLeader;
@@ -69,7 +74,12 @@ final class PeerStore implements Servers {
 
   /** Connects to the leader. */
   StoreConnection connect(boolean isBatched) throws IOException {
-    return new PeerConnection(leaderPort, isBatched);
+    return new PeerConnection(leader.clientPort(), isBatched);
+  }
+
+  @Override
+  public void runFor(Duration time) throws InterruptedException {
+    assertFalse(leader.process().waitFor(time), "the leader has exited");
   }
 
   @Override

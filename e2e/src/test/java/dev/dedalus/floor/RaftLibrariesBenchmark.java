@@ -1,12 +1,12 @@
 package dev.dedalus.floor;
 
-import java.util.Collections;
 import dev.dedalus.floor.StoreLoad.Workload;
 import dev.dedalus.load.Targets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

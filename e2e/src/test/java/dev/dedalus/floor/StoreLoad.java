@@ -57,10 +57,10 @@ final class StoreLoad implements AutoCloseable {
     isStopping = false;
     CompletableFuture<?>[] clients = new CompletableFuture<?>[workload.outstanding()];
     Arrays.setAll(clients, client -> loop(client, new CompletableFuture<>()));
-    Thread.sleep(warmUp);
+    servers.runFor(warmUp);
     Processes processes = servers.measure();
     micros.reset();
-    Thread.sleep(measured);
+    servers.runFor(measured);
     Figures figures = processes.figures(micros.getIntervalHistogram(), measured.toMillis() / 1e3);
     isStopping = true;
     var _ = CompletableFuture.allOf(clients).get(1, TimeUnit.MINUTES);

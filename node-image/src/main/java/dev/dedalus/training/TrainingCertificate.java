@@ -25,14 +25,14 @@ record TrainingCertificate(Path certificate, Path key) {
   /** The key store lasts only as long as the training. */
   private static final String PASSWORD = "training";
 
-  /** Issues a certificate for the loopback address. */
+  /** Issues a certificate for {@code localhost}. */
   static TrainingCertificate issue(Path directory)
       throws IOException, InterruptedException, GeneralSecurityException {
     Path file = directory.resolve("router.p12");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
     command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-groupname", "secp256r1"));
-    command.addAll(List.of("-dname", "CN=" + ALIAS, "-ext", "san=ip:127.0.0.1", "-alias", ALIAS));
+    command.addAll(List.of("-dname", "CN=" + ALIAS, "-ext", "san=dns:localhost", "-alias", ALIAS));
     command.addAll(List.of("-keystore", file.toString(), "-storepass", PASSWORD));
     Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = keytool.inputReader().readAllAsString();

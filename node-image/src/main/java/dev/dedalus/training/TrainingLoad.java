@@ -1,5 +1,6 @@
 package dev.dedalus.training;
 
+import java.net.InetAddress;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.client.DedalusClient;
@@ -35,7 +36,7 @@ final class TrainingLoad {
   TrainingLoad(TrainingCluster cluster, TrainingCertificate certificate) {
     this.cluster = cluster;
     this.certificate = certificate;
-    this.router = new InetSocketAddress("127.0.0.1", cluster.clientPort());
+    this.router = new InetSocketAddress(InetAddress.getLoopbackAddress(), cluster.clientPort());
   }
 
   /** Returns when all requests have been answered, and throws an exception if one fails. */
@@ -53,7 +54,8 @@ final class TrainingLoad {
 
   private void sendBinary(int requests) {
     ClientOptions options = ClientOptions.newSession().withTimeout(REPLY_MAX);
-    ClientSecurity security = ClientSecurity.tls(certificate.certificate());
+    ClientSecurity security =
+        ClientSecurity.tls(certificate.certificate()).withServerName("localhost");
     try (DedalusClient client = DedalusClient.connect(router, options, security)) {
       Deque<CompletableFuture<Reply>> replies = new ArrayDeque<>();
       for (int sent = 0; sent < requests; sent++) {

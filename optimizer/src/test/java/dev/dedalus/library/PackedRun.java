@@ -1,5 +1,6 @@
 package dev.dedalus.library;
 
+import java.util.Objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -100,7 +101,8 @@ final class PackedRun {
   /** Whether a server has applied some, but not all, commands of an entry. */
   static boolean isInsideAnEntry(SimulatedNetwork shard, NodeValue server) {
     NodeState state = shard.state(FaultyCluster.process(server));
-    Value applied = state.carried().get("raft::last_applied").first().get(0);
+    Value applied =
+        Objects.requireNonNull(state.carried().get("raft::last_applied")).first().get(0);
     return !shard.isDown(server)
         && state.rows("raft::packed").stream()
             .anyMatch(entry ->

@@ -16,7 +16,6 @@ import dev.dedalus.engine.storage.BlobColumns;
 import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.IntList;
 import dev.dedalus.engine.storage.Table;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +49,6 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   private boolean heldByNumber;
   private boolean limited = true;
 
-  /** Whether these are a register's rows, and only transient rules read their values. */
-  private boolean isOverwritable;
-
   /**
    * Creates an empty relation.
    *
@@ -76,9 +72,9 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   /** Sets the receiver of this relation's changes. */
   void propagateTo(DeltaDispatcher by) {
     dispatcher = by;
-    RegisterRelation holder = register;
-    isOverwritable =
-        holder != null && by.isEmpty() && Arrays.stream(indexes).allMatch(holder::keepsPlaceIn);
+    if (register != null) {
+      register.decideOverwrites(by, indexes);
+    }
   }
 
   @Override
@@ -159,13 +155,10 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     touch(row);
   }
 
-  /**
-   * Replaces a register's row in place by one with the same key, unless an operator must see that
-   * as a deletion and an insertion.
-   */
+  /** Replaces a register's row in place by one with the same key, unless it has pending work. */
   boolean tryOverwrite(int row, long[] cells, int from) {
     // If all rows are present, no other row has this key.
-    if (!isOverwritable || table.size() != present || states.has(row, TOUCHED | FORGETTABLE)) {
+    if (table.size() != present || states.has(row, TOUCHED | FORGETTABLE)) {
       return false;
     }
     blobs.release(table, row);

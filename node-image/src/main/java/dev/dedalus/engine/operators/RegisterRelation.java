@@ -17,6 +17,7 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
   private final Index candidatesByKey;
   private final int[] keyColumns;
   private final Index held;
+  private boolean isOverwritable;
 
   /** Tracks the register's current rows. */
   public final RetentionTracker retention = new RetentionTracker();
@@ -121,7 +122,7 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
       if (!isBetter(row, at, before)) {
         return false;
       }
-      if (retention.mayOverwrite(before) && top.tryOverwrite(before, row, at)) {
+      if (isOverwritable && retention.mayOverwrite(before) && top.tryOverwrite(before, row, at)) {
         return true;
       }
       evict(before);
@@ -174,9 +175,11 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
     top.hold(row, -1);
   }
 
-  /** Whether a better row has the place of its predecessor in an index. */
-  boolean keepsPlaceIn(Index index) {
-    return index.dependsOnlyOn(keyColumns);
+  /** Allows overwrites, unless an operator must see them as a deletion and an insertion. */
+  void decideOverwrites(DeltaDispatcher readers, Index[] indexes) {
+    isOverwritable =
+        readers.isEmpty()
+            && Arrays.stream(indexes).allMatch(index -> index.dependsOnlyOn(keyColumns));
   }
 
   /** Returns the current best rows. */

@@ -16,6 +16,7 @@ public final class CanonicalDecoder {
   /** Null unless the value is a set. */
   private final @Nullable SetBuffers set;
 
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   private record SetBuffers(
       RowComparator order, SetEncoding.Builder builder, long[] element, long[] previous) {
     static SetBuffers of(Type element, LeafCodec codec) {

@@ -82,10 +82,15 @@ public final class Index {
     }
   }
 
+  /** Whether the other columns are some of these, in the same order. */
   private boolean refines(Index other) {
-    return other.columns.length > 0
-        && other.columns.length < columns.length
-        && other.readsOnly(columns);
+    int found = 0;
+    for (int column : columns) {
+      if (found < other.columns.length && other.columns[found] == column) {
+        found++;
+      }
+    }
+    return found > 0 && found == other.columns.length && found < columns.length;
   }
 
   private boolean readsOnly(int[] leaves) {
@@ -127,7 +132,6 @@ public final class Index {
   }
 
   private int firstThrough(Index unique) {
-    // The columns of both are ascending.
     for (int own = 0, i = 0; i < unique.columns.length; own++) {
       if (columns[own] == unique.columns[i]) {
         unique.key[i++] = key[own];
