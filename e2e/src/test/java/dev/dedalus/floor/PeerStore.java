@@ -1,12 +1,13 @@
 package dev.dedalus.floor;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import java.time.Duration;
+
 import dev.dedalus.testcluster.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

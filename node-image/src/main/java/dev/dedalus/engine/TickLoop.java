@@ -141,7 +141,7 @@ final class TickLoop {
 
   private void confirmForgets() {
     for (int i = 0; i < worklist.matching.size; i++) {
-      stores.rows(worklist.matching.items[i]).confirmForgets();
+      stores.rows(worklist.matching.items[i]).forgettable.confirm();
     }
     worklist.matching.clear();
   }
@@ -182,7 +182,7 @@ final class TickLoop {
   boolean forget() {
     boolean any = false;
     for (int i = 0; i < worklist.forgetting.size; i++) {
-      any |= stores.rows(worklist.forgetting.items[i]).forget();
+      any |= stores.rows(worklist.forgetting.items[i]).forgettable.forget();
     }
     worklist.forgetting.clear();
     return any;

@@ -1,6 +1,5 @@
 package dev.dedalus.training;
 
-import java.net.InetAddress;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.client.DedalusClient;
@@ -8,6 +7,7 @@ import dev.dedalus.client.Reply;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.value.Value;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;

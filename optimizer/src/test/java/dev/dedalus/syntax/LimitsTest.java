@@ -30,7 +30,7 @@ class LimitsTest {
   void rulesHaveANumber() {
     String rule = "a(x) :- b(x). ";
     assertEquals(List.of(), codes(component(rule.repeat(2700))));
-    assertEquals(List.of(DiagnosticCode.TOO_LARGE), codes(component(rule.repeat(2602))));
+    assertEquals(List.of(DiagnosticCode.TOO_LARGE), codes(component(rule.repeat(2702))));
   }
 
   @Test

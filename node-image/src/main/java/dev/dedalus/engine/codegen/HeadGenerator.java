@@ -59,7 +59,9 @@ final class HeadGenerator {
       Label proceed = code.newLabel();
       sign();
       code.ifge(proceed);
-      RuntimeMember.RELATION_IGNORES_FORGET_RETRACTIONS.emit(objects.load(code, rows)).ifne(fail);
+      RuntimeMember.FORGET_IGNORES_RETRACTIONS
+          .emit(objects.load(code, rows.forgettable))
+          .ifne(fail);
       code.labelBinding(proceed);
     }
   }
@@ -67,13 +69,13 @@ final class HeadGenerator {
   /** Emits the derivation or retraction of a row. */
   void write(HeadSink head, List<Operand> columns) {
     if (head instanceof HeadSinks.Forget(CountedRelation rows) && row(rows, columns).isPresent()) {
-      objects.load(code, rows).iload(row(rows, columns).orElseThrow());
+      objects.load(code, rows.forgettable).iload(row(rows, columns).orElseThrow());
       if (context.isTransient()) {
         code.iconst_1();
       } else {
         sign();
       }
-      RuntimeMember.RELATION_ALLOW_FORGET.emit(code);
+      RuntimeMember.FORGET_ALLOW.emit(code);
     } else if (head instanceof HeadSinks.NextTick(CountedRelation rows)
         && !context.isTransient()
         && row(rows, columns).isPresent()) {

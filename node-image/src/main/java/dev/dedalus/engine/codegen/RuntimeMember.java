@@ -2,6 +2,7 @@ package dev.dedalus.engine.codegen;
 
 import dev.dedalus.engine.operators.CogroupAggregate;
 import dev.dedalus.engine.operators.CountedRelation;
+import dev.dedalus.engine.operators.ForgetMatches;
 import dev.dedalus.engine.operators.FunctionCall;
 import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.SmallRowSet;
@@ -52,10 +53,10 @@ final class RuntimeMember {
   static final RuntimeMember RELATION_SIZE = method(CountedRelation.class, "size");
   static final RuntimeMember RELATION_FIND = method(CountedRelation.class, "find");
   static final RuntimeMember RELATION_DELETE = method(CountedRelation.class, "delete", int.class);
-  static final RuntimeMember RELATION_ALLOW_FORGET =
-      method(CountedRelation.class, "allowForget", int.class, int.class);
-  static final RuntimeMember RELATION_IGNORES_FORGET_RETRACTIONS =
-      method(CountedRelation.class, "ignoresForgetRetractions");
+  static final RuntimeMember FORGET_ALLOW =
+      method(ForgetMatches.class, "allow", int.class, int.class);
+  static final RuntimeMember FORGET_IGNORES_RETRACTIONS =
+      method(ForgetMatches.class, "ignoresRetractions");
   static final RuntimeMember RELATION_SUPPORT_NEXT =
       method(CountedRelation.class, "supportNext", int.class, int.class);
 

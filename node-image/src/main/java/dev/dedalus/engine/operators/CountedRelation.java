@@ -17,7 +17,6 @@ import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.IntList;
 import dev.dedalus.engine.storage.Table;
 import java.util.List;
-import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +39,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   private final IntList transientRows = new IntList();
   private final BatchQueue touched = new BatchQueue();
   private final BatchQueue touchedNext = new BatchQueue();
-  private final ForgetMatches forgettable = new ForgetMatches();
-  private final IntConsumer withdrawForget = this::withdrawForget;
+  public final ForgetMatches forgettable;
   private @Nullable RegisterRelation register;
   public final RowStates states = new RowStates();
   private int present;
@@ -67,6 +65,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     this.worklist = worklist;
     this.number = number;
     this.lifetime = lifetime;
+    this.forgettable = new ForgetMatches(this, worklist, number);
   }
 
   /** Sets the receiver of this relation's changes. */
@@ -305,7 +304,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
       }
       drop(row);
     }
-    forgettable.withdraw(withdrawForget);
+    forgettable.withdraw();
   }
 
   /** Returns the number of rows that are listed for this tick, its end, or the end of the step. */
@@ -411,69 +410,12 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     register = by;
   }
 
-  /** Like {@link #allowForget(int, int)}, for the row in {@link #key}. */
-  void allowForget(int sign) {
-    int row = sign > 0 ? find() : table.find();
-    if (row != Table.NONE) {
-      allowForget(row, sign);
+  /** Deletes a row that a forget rule has matched, and returns whether it was retained. */
+  boolean forget(int row) {
+    if (register != null && states.has(row, PRESENT)) {
+      register.release(row);
+      return true;
     }
-  }
-
-  /** Allows (1) a row to be deleted after this step, or retracts (-1) that within the tick. */
-  public void allowForget(int row, int sign) {
-    if (sign < 0 || states.has(row, FORGETTABLE)) {
-      forgettable.count(row, sign);
-      return;
-    }
-    states.set(row, FORGETTABLE);
-    if (forgettable.tentativeRows() == 0) {
-      worklist.matching.add(number);
-    }
-    forgettable.add(row);
-  }
-
-  /** Whether a forget rule can skip its retractions, because this tick has matched no row. */
-  public boolean ignoresForgetRetractions() {
-    return forgettable.tentativeRows() == 0;
-  }
-
-  /** Decides, after the stages of a tick, which of its matches of forget rules are final. */
-  public void confirmForgets() {
-    forgettable.withdraw(withdrawForget);
-    if (forgettable.confirmed.size == 0) {
-      worklist.scheduleForget(number);
-    }
-    forgettable.confirm();
-  }
-
-  private void withdrawForget(int row) {
-    states.unset(row, FORGETTABLE);
-    drop(row);
-  }
-
-  /**
-   * Deletes, at the end of a step, the retained rows that forget rules have matched.
-   *
-   * @return whether any row was deleted
-   */
-  public boolean forget() {
-    boolean any = false;
-    for (int i = 0; i < forgettable.confirmed.size; i++) {
-      int row = forgettable.confirmed.items[i];
-      states.unset(row, FORGETTABLE);
-      if (register != null && states.has(row, PRESENT)) {
-        register.release(row);
-        any = true;
-      } else {
-        any |= stopRetaining(row);
-      }
-    }
-    forgettable.confirmed.clear();
-    return any;
-  }
-
-  /** Stops retaining a row, and returns whether it was retained. */
-  private boolean stopRetaining(int row) {
     if (!states.has(row, CARRIED)) {
       drop(row);
       return false;

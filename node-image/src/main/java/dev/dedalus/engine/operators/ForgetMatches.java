@@ -1,8 +1,10 @@
 package dev.dedalus.engine.operators;
 
+import static dev.dedalus.engine.operators.RowStates.FORGETTABLE;
+
 import dev.dedalus.engine.storage.IntList;
 import dev.dedalus.engine.storage.Pages;
-import java.util.function.IntConsumer;
+import dev.dedalus.engine.storage.Table;
 
 /**
  * The rows of one relation that forget rules have matched in this step.
@@ -11,9 +13,13 @@ import java.util.function.IntConsumer;
  * for example before a negated row is inserted. A match is therefore <em>tentative</em> until its
  * tick ends, and its derivations are counted until then. After that, it is final.
  */
-final class ForgetMatches {
+public final class ForgetMatches {
+  private final CountedRelation relation;
+  private final StageWorklist worklist;
+  private final int store;
+
   /** The rows that may be deleted at the end of the step. */
-  final IntList confirmed = new IntList();
+  private final IntList confirmed = new IntList();
 
   private final IntList tentative = new IntList();
 
@@ -22,8 +28,33 @@ final class ForgetMatches {
 
   private int capacity = Pages.FIRST_ENTRIES;
 
-  /** Adds a row that is neither tentative nor confirmed, with one derivation. */
-  void add(int row) {
+  ForgetMatches(CountedRelation relation, StageWorklist worklist, int store) {
+    this.relation = relation;
+    this.worklist = worklist;
+    this.store = store;
+  }
+
+  /** Like {@link #allow(int, int)}, for the row in the relation's key. */
+  void allow(int sign) {
+    int row = sign > 0 ? relation.find() : relation.table.find();
+    if (row != Table.NONE) {
+      allow(row, sign);
+    }
+  }
+
+  /** Allows (1) a row to be deleted after this step, or retracts (-1) that within the tick. */
+  public void allow(int row, int sign) {
+    if (sign > 0 && relation.states.trySet(row, FORGETTABLE)) {
+      add(row);
+    } else if (row < capacity && countOf(row) > 0) {
+      setCount(row, Math.max(1, countOf(row) + sign));
+    }
+  }
+
+  private void add(int row) {
+    if (tentative.size == 0) {
+      worklist.matching.add(store);
+    }
     if (row >= capacity) {
       resize(Pages.capacityFor(row));
     }
@@ -31,19 +62,17 @@ final class ForgetMatches {
     tentative.add(row);
   }
 
-  /** Adds (1) or retracts (-1) a derivation of a row, if the row is tentative. */
-  void count(int row, int sign) {
-    if (row < capacity && countOf(row) > 0) {
-      setCount(row, Math.max(1, countOf(row) + sign));
-    }
+  /** Whether a forget rule can skip its retractions, because this tick has matched no row. */
+  public boolean ignoresRetractions() {
+    return tentative.size == 0;
   }
 
   int tentativeRows() {
     return tentative.size;
   }
 
-  /** Removes the tentative rows without a derivation, and passes each to a consumer. */
-  void withdraw(IntConsumer withdrawn) {
+  /** Removes the tentative rows without a derivation. */
+  void withdraw() {
     int kept = 0;
     for (int i = 0; i < tentative.size; i++) {
       int row = tentative.items[i];
@@ -51,19 +80,35 @@ final class ForgetMatches {
         tentative.items[kept++] = row;
       } else {
         setCount(row, 0);
-        withdrawn.accept(row);
+        relation.states.unset(row, FORGETTABLE);
+        relation.drop(row);
       }
     }
     tentative.size = kept;
   }
 
-  /** Confirms all tentative rows. */
-  void confirm() {
+  /** Decides, after the stages of a tick, which of its matches are final. */
+  public void confirm() {
+    withdraw();
+    if (confirmed.size == 0) {
+      worklist.scheduleForget(store);
+    }
     for (int i = 0; i < tentative.size; i++) {
       setCount(tentative.items[i], 0);
       confirmed.add(tentative.items[i]);
     }
     tentative.clear();
+  }
+
+  /** Deletes the confirmed rows at the end of a step, and returns whether any was retained. */
+  public boolean forget() {
+    boolean any = false;
+    for (int i = 0; i < confirmed.size; i++) {
+      relation.states.unset(confirmed.items[i], FORGETTABLE);
+      any |= relation.forget(confirmed.items[i]);
+    }
+    confirmed.clear();
+    return any;
   }
 
   /** Releases the capacity beyond that of the owner. */

@@ -58,12 +58,12 @@ public final class HeadSinks {
 
     @Override
     public void derive() {
-      rows.allowForget(1);
+      rows.forgettable.allow(1);
     }
 
     @Override
     public void support(int sign) {
-      rows.allowForget(sign);
+      rows.forgettable.allow(sign);
     }
   }
 }
