@@ -41,6 +41,14 @@ class CutoverWaitsTest {
     }
   }
 
+  /** With seed 1, a follower refuses an append after the leader has compacted. */
+  @Test
+  void storeAnswersBeforeAnyTimerFires() {
+    for (long seed = 0; seed < 4; seed++) {
+      storeAnswers(seed);
+    }
+  }
+
   @Test
   void kvAnswersBeforeAnyTimerFires() {
     for (long seed : SEEDS.quick()) {
