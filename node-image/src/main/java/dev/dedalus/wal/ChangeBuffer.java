@@ -64,11 +64,11 @@ public final class ChangeBuffer {
    * returned buffer and then calls {@link #end}.
    */
   public ByteBuf begin(int relation, boolean comes) {
-    block.writeShortLE(comes ? relation : relation | GOES);
+    int at = block.writerIndex();
+    ChangeCursor.writeHead(block.ensureWritable(ChangeCursor.HEAD).array(), at, relation, comes, 0);
     sign = relation == LIFE ? 0 : comes ? 1 : -1;
-    lengthAt = block.writerIndex();
-    block.writeIntLE(0);
-    return block;
+    lengthAt = at + Short.BYTES;
+    return block.writerIndex(at + ChangeCursor.HEAD);
   }
 
   /** Completes the change that {@link #begin} started. */

@@ -93,14 +93,11 @@ public final class Index {
     return found > 0 && found == other.columns.length && found < columns.length;
   }
 
-  private boolean readsOnly(int[] leaves) {
-    return Arrays.stream(columns)
-        .allMatch(own -> Arrays.stream(leaves).anyMatch(leaf -> leaf == own));
-  }
-
   /** Whether a row stays in its place if only leaves other than these change. */
   public boolean dependsOnlyOn(int[] leaves) {
-    return orders.length == 0 && readsOnly(leaves);
+    return orders.length == 0
+        && Arrays.stream(columns)
+            .allMatch(own -> Arrays.stream(leaves).anyMatch(leaf -> leaf == own));
   }
 
   /** The first row with these columns, or {@link Table#NONE}. */
